@@ -384,6 +384,7 @@ play_court_day() { # the day, its name in the plan
         --data "${signed[0]}" --state "$folder/case-system" --clock "$1T10:00" \
         --behaviour "$decided/behaviour.json"
     start_platform
+    set_customer_pages
     start_all
     rm -f "$folder/accounts"
     make_suit_accounts

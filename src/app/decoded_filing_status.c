@@ -35,8 +35,7 @@ static struct charged_fee decode_charged_fee(json_t *fee)
 static struct court_supplement_request decode_supplement_request(const json_t *request_json)
 {
     return (struct court_supplement_request){.is_asked = request_json != NULL,
-                                             .takes_replies =
-                                                 json_member_bool(request_json, "takes_replies"),
+
                                              .due_by = decode_date_member(request_json, "due_by"),
                                              .reasons = json_object_get(request_json, "reasons")};
 }

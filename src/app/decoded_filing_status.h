@@ -18,7 +18,6 @@ struct charged_fee {
 struct court_supplement_request {
     /* True if the court has asked for missing material. Otherwise the other members are empty. */
     bool          is_asked;
-    bool          takes_replies;
     struct date   due_by;
     const json_t *reasons;
 };

@@ -75,7 +75,7 @@ struct docket_entry docket_entry_decode(const json_t *stored)
     e.result = result == NULL || json_is_string(result) || json_is_null(result)
                    ? docket_outcome_from_name(e.result_name)
                    : RESULT_UNKNOWN;
-    /* Older court platforms send a decision without a result code, so a mediated settlement is
+    /* A stored decision may have no result code, so a mediated settlement is
      * recognised by the word 调解 (mediation) in its text. */
     if (e.code == DOCKET_DECISION && e.result == RESULT_ABSENT && strstr(e.text, "调解") != NULL)
         e.result = RESULT_MEDIATION;

@@ -57,6 +57,11 @@ static enum gz_err append_way_of_service(const struct docket_entry *e, struct bu
     if (docket_entry_has_code(e, SERVICE_CODES))
         TRY(append_detail_if_set(
             out, "", service_method_label(service_method_from_text(e->service_method)), "送达"));
+    if (e->code == DOCKET_HEARD && e->received_on.year != 0 && strstr(e->text, "传票于") == NULL) {
+        TRY(append_detail_if_set(out, "传票于", date_in_chinese(e->received_on).text, ""));
+        TRY(buf_add_all(out, service_method_label(service_method_from_text(e->service_method)),
+                        "送达"));
+    }
     if (e->published_on.year != 0)
         TRY(append_detail_if_set(out, "公告于", date_in_chinese(e->published_on).text, "刊登"));
     return append_detail_if_set(out, "", e->is_too_early ? "所登记的送达日期早于公告期满" : "", "");
@@ -73,16 +78,16 @@ static const char *docket_field_label(const char *name)
 }
 
 /* Whether the docket entry's text already states the outcome, which then need not be shown twice.
- * The court repeats some outcomes in the text, because older bank software does not know their
- * codes. */
+ * Many stored entries have such a text. */
 static bool docket_entry_text_states_result(const struct docket_entry *e, const char *result)
 {
-    const docket_code_set worded = DOCKET_BIT(JURISDICTION_DECIDED) |
-                                   DOCKET_BIT(JURISDICTION_FINAL) | DOCKET_BIT(HEARD) |
-                                   DOCKET_BIT(NOTICE);
+    const docket_code_set worded =
+        DOCKET_BIT(JURISDICTION_DECIDED) | DOCKET_BIT(JURISDICTION_FINAL) | DOCKET_BIT(HEARD);
     if (e->code == DOCKET_APPEAL_DECISION) return strstr(e->text, result) != NULL;
     if (e->code == DOCKET_CORRECTED) return true; /* Its label does. */
-    return strcmp(result, e->text) == 0 || (e->is_entered && docket_entry_has_code(e, worded));
+    if (e->code == DOCKET_NOTICE && e->is_entered) return true;
+    if (!docket_entry_has_code(e, worded)) return strcmp(result, e->text) == 0;
+    return bytes_starts(bytes_str(e->text), bytes_str(result)) && strstr(e->text, e->court) != NULL;
 }
 
 static enum gz_err append_docket_entry_details(const struct docket_entry *e,

@@ -1,6 +1,5 @@
 #include "app/operative_part_json.h"
 
-#include "app/interest_period_words.h"
 #include "app/operative_part_fields.h"
 #include "app/paper_outcome_json.h"
 #include "host/json_object_builder.h"
@@ -27,7 +26,7 @@ json_t *dated_amounts_encode(struct dated_sums list)
     return rows;
 }
 
-static json_t *period_json(const struct interest_period *row, int64_t base)
+static json_t *period_json(const struct interest_period *row)
 {
     char       text[RATE_TEXT_SIZE];
     const bool is_fixed =
@@ -37,7 +36,7 @@ static json_t *period_json(const struct interest_period *row, int64_t base)
     return JSON_OBJECT_OF(
         PUT("on", accrual_codes[row->base_kind]),
         PUT_IF(row->from != 0, "from", date_of_days(row->from)),
-        PUT_IF(base != INTEREST_BASE_UNPAID, "base", money_of_fen(base)),
+        PUT_IF(row->base != INTEREST_BASE_UNPAID, "base", money_of_fen(row->base)),
         PUT_IF(row->balance != 0, "balance", money_of_fen(row->balance)),
         PUT_IF(is_fixed, "rate", rate_format_as_percent(row->rate.fixed_rate, text)),
         PUT_IF(!is_plain_yearly, "rate_text", row->rate_text));
@@ -46,16 +45,7 @@ static json_t *period_json(const struct interest_period *row, int64_t base)
 json_t *interest_periods_encode(struct interest_periods list)
 {
     json_t *rows = json_array();
-    POOL_EACH(row, list) json_array_append_new(rows, period_json(row, row->base));
-    return rows;
-}
-
-/* Encodes the member `accrues` of the type v1, which interest_periods_decode reads too. */
-static json_t *undated_rates_encode(struct interest_periods rates, struct awarded_sums sums)
-{
-    json_t *rows = json_array();
-    POOL_EACH(row, rates)
-        json_array_append_new(rows, period_json(row, interest_period_base(row, sums)));
+    POOL_EACH(row, list) json_array_append_new(rows, period_json(row));
     return rows;
 }
 
@@ -97,38 +87,17 @@ json_t *orders_differences_encode(struct orders_differences list)
     return rows;
 }
 
-/* These types have the members of OPERATIVE_PERIODS_TYPE. Only stored files have the first. */
-#define OPERATIVE_SKIPPING_TYPE "guzheng/operative/v3"
-#define OPERATIVE_LISTING_TYPE  "guzheng/operative/v4"
-
-/* A bank that knows only the earlier types deducts every repayment after the sums' day, whatever
- * the lists say. So it must refuse such a part. */
-static bool lists_later_repayment(const struct operative_part *p)
-{
-    const int32_t day = judged_sums_find(p, &(struct pleaded_sums){0}).day;
-    bool          is_later = false;
-    POOL_EACH(paid, p->repayments) is_later |= paid->day > day;
-    POOL_EACH(paid, p->declined) is_later |= paid->day > day;
-    return is_later;
-}
+/* Only stored files have these types. The first has `accrues` and `bases` in place of `periods`. */
+#define OPERATIVE_V1 "guzheng/operative/v1"
+#define OPERATIVE_V2 "guzheng/operative/v2"
+#define OPERATIVE_V3 "guzheng/operative/v3"
 
 json_t *operative_part_to_json(const struct operative_part *p)
 {
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    struct undated_interest             undated;
-    const bool                          is_listing = lists_later_repayment(p);
-    const bool fits_v1 = interest_period_words_are_undated(p, &pool, &undated) &&
-                         p->fee_part_to_plaintiff == 0 && !is_listing;
     const bool is_agreed = p->document_kind == DECIDED_BY_SETTLEMENT;
-    if (pool_check_for_failed_allocation(&pool) != GZ_OK) return NULL;
-    json_t *json = JSON_OBJECT_OF(
-        PUT("type", fits_v1      ? OPERATIVE_TYPE
-                    : is_listing ? OPERATIVE_LISTING_TYPE
-                                 : OPERATIVE_PERIODS_TYPE),
-        PUT_IF(is_agreed, "kind", kind_codes[p->document_kind]),
-        PUT_IF(fits_v1, "accrues", undated_rates_encode(undated.rates, p->sums)),
-        PUT_IF(fits_v1 && undated.bases.n > 0, "bases", dated_amounts_encode(undated.bases)),
-        PUT_IF(!fits_v1, "periods", interest_periods_encode(p->periods)),
+    json_t    *json = JSON_OBJECT_OF(
+        PUT("type", OPERATIVE_TYPE), PUT_IF(is_agreed, "kind", kind_codes[p->document_kind]),
+        PUT("periods", interest_periods_encode(p->periods)),
         PUT_IF(p->interest_end != UNTIL_PAID, "accrues_until",
                p->interest_end == UNTIL_NAMED_DAY ? json_of_date(date_of_days(p->interest_until))
                                                   : json_string(end_codes[p->interest_end])),
@@ -296,7 +265,7 @@ static bool decode_interest(const json_t *json, struct memory_pool *pool, struct
         p->interest_until = read_date_member_as_days(json, "accrues_until", &fits);
     if (p->interest_until != 0) p->interest_end = UNTIL_NAMED_DAY;
     if (!fits || (p->day_base != 360 && p->day_base != 365)) return false;
-    if (json_member_is(json, "type", OPERATIVE_TYPE)) return decode_undated_interest(json, pool, p);
+    if (json_member_is(json, "type", OPERATIVE_V1)) return decode_undated_interest(json, pool, p);
     const json_t *periods = json_object_get(json, "periods");
     return periods != NULL && interest_periods_decode(periods, p->day_base, pool, &p->periods) &&
            (p->counted_until != 0 || p->document_kind == DECIDED_BY_JUDGMENT);
@@ -319,9 +288,8 @@ enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *poo
     bool fits = true;
     if (!json_is_object(json)) return GZ_MALFORMED;
     if (!json_member_is(json, "type", OPERATIVE_TYPE) &&
-        !json_member_is(json, "type", OPERATIVE_PERIODS_TYPE) &&
-        !json_member_is(json, "type", OPERATIVE_SKIPPING_TYPE) &&
-        !json_member_is(json, "type", OPERATIVE_LISTING_TYPE))
+        !json_member_is(json, "type", OPERATIVE_V3) &&
+        !json_member_is(json, "type", OPERATIVE_V2) && !json_member_is(json, "type", OPERATIVE_V1))
         return GZ_MISMATCH;
     const bool is_agreed = read_enum_code(json, "kind", kind_codes, &fits) == DECIDED_BY_SETTLEMENT;
     struct operative_part p =

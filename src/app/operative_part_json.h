@@ -5,16 +5,14 @@
 
 #include "litigation/judged/operative_part.h"
 
-#define OPERATIVE_TYPE "guzheng/operative/v1"
-/* A part whose interest needs `periods`, or whose fee has two payees, has this type. */
-#define OPERATIVE_PERIODS_TYPE "guzheng/operative/v2"
-#define OPERATIVE_SLOT         "operative_part"
+#define OPERATIVE_TYPE "guzheng/operative/v4"
+#define OPERATIVE_SLOT "operative_part"
 enum { OPERATIVE_FILE_MAX = 256 * 1024 };
 
 /* Encodes what a judgment orders as a new JSON object. Returns NULL if out of memory. */
 json_t     *operative_part_to_json(const struct operative_part *p);
 /* Decodes what a judgment orders. Texts are borrowed from `json`, and lists are in the pool.
- * Unknown members are ignored. GZ_MISMATCH: the JSON's `type` is neither of these. GZ_MALFORMED:
+ * Unknown members are ignored. GZ_MISMATCH: the JSON's `type` is unknown. GZ_MALFORMED:
  * a member is missing or cannot be read. */
 enum gz_err operative_part_from_json(const json_t *json, struct memory_pool *pool,
                                      struct operative_part *out);

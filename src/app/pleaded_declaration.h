@@ -1,6 +1,6 @@
 /* What a filing says about declaring the loan due by a complaint (以起诉状宣布提前到期). Court and
  * bank read it alike: from its elements (litigation/award_elements.h), or else from the sentence in
- * `interest_method`, which is all that a platform of an earlier release has received. */
+ * `interest_method`, which is all that some stored filings have. */
 #pragma once
 #include <jansson.h>
 

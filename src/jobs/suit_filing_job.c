@@ -57,14 +57,17 @@ static int64_t send_filings_and_alarm_on_failure(struct job *job)
 
 static enum gz_err open_filing_sender(struct job *job)
 {
-    const struct filing_job_options *o = job->options;
-    struct filing_job_state         *f = job->state;
-    struct court_sync_state          none = {0};
-    f->sender = (struct filing_sender){.bank = job->bank,
-                                       .db = job->db,
-                                       .litigation_pool = o->suits,
-                                       .limits = court_get_request_limits(&none),
-                                       .hold_motion_if_outdated = motion_hold_filing_if_outdated};
+    const struct filing_job_options                     *o = job->options;
+    struct filing_job_state                             *f = job->state;
+    DEFER(court_sync_state_fini) struct court_sync_state none = {0}, stored = {0};
+    TRY(court_sync_state_get(job->db, &stored));
+    f->sender =
+        (struct filing_sender){.bank = job->bank,
+                               .db = job->db,
+                               .litigation_pool = o->suits,
+                               .limits = court_get_request_limits(&none),
+                               .is_court_outdated = court_lacking_capabilities(&stored).n > 0,
+                               .hold_motion_if_outdated = motion_hold_filing_if_outdated};
     TRY(court_client_open(o->court, &f->sender.client));
     return filings_mark_in_flight_as_unanswered(job->db);
 }

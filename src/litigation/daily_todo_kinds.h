@@ -101,9 +101,9 @@ enum daily_todo_staff_role { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
     X(ROBOT_STOPPED, "robot_stopped", DAY_OFFICER | DAY_REVIEWER, "项机器人任务已停止",            \
       "处理前，任务不会继续执行。", "查看", "", "查看", PLACE_PAGE, "/robots?state=stopped",       \
       "机器人")                                                                                    \
-    X(STUCK, "stuck", DAY_OFFICER, "件多次提交法院失败",                                           \
-      "系统将继续尝试。请检查网络，或联系法院平台。", "查看", "起诉材料多次提交法院失败。",        \
-      "查看", PLACE_CASE, NULL, "未能送达")                                                        \
+    X(STUCK, "stuck", DAY_OFFICER, "件未能提交法院",                                               \
+      "系统将继续尝试。期限临近的，请改在窗口提交。", "查看", "起诉材料未能提交法院。", "查看",    \
+      PLACE_CASE, NULL, "未能送达")                                                                \
     X(UNKNOWN, "unknown", DAY_OFFICER, "件提交后未获答复", "系统正在向法院查询，不会重复提交。",   \
       "查看", "提交后法院未答复。", "查看", PLACE_CASE, "/filings?stage=unknown", "未获答复")
 

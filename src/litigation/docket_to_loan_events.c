@@ -694,7 +694,7 @@ static void add_events_for_filing_and_party_changes(struct docket_conversion_sta
     }
 }
 
-/* Older court platforms and court websites report some steps and fee payments only as the suit's
+/* Court websites and some stored dockets give some steps and fee payments only as the suit's
  * status, without a docket entry. Adds loan events for these, dated on the day of the docket's last
  * entry. */
 static void add_events_implied_by_suit_status(struct docket_conversion_state *c)

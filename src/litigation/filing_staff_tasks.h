@@ -51,7 +51,9 @@
       "各系统数据不一致，暂缓提交：请在案件页核对，一致后自动提交")                                \
     X(32, HELD_LACKING, "held_lacking", PASSES,                                                    \
       "贷款没有新的余额，暂缓提交：请核实是否已结清，确认仍有欠款后自动提交")                      \
-    X(33, HELD_STOPPED, "held_stopped", PASSES, "新业务已暂停，暂缓提交：恢复后自动提交")
+    X(33, HELD_STOPPED, "held_stopped", PASSES, "新业务已暂停，暂缓提交：恢复后自动提交")          \
+    X(34, COURT_OUTDATED, "court_outdated", PASSES,                                                \
+      "法院受理平台须先升级，升级后自动提交：期限临近的，请改在窗口提交")
 enum filing_staff_task {
     FILING_TASK_NONE,
 #define FILING_TASK_ENUM(number, constant, name, life, sentence) FILING_TASK_##constant = number,

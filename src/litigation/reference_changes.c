@@ -41,7 +41,7 @@ static enum gz_err add_quoted_rate(struct buf *out, int32_t ppm)
     return buf_addf(out, " %d.%02d%%", whole, rest / PPM_PER_BASIS_POINT);
 }
 
-enum gz_err reference_changes_add_quote(const struct prime_rate_announcement *q, struct buf *lines)
+static enum gz_err add_quote(const struct prime_rate_announcement *q, struct buf *lines)
 {
     char text[DATE_TEXT_SIZE];
     TRY(buf_add_all(lines, "LPR ", date_encode(q->from, text)));
@@ -64,7 +64,7 @@ static enum gz_err list_quotes_only_in_own(const struct reference_comparison *c)
         if (q->from.day == 0 || are_same_quotes(q, &c->other->written[month])) continue;
         TRY(buf_add_all(c->lines, c->verb,
                         reference_data_is_built_in_month(q->from) ? " 更正 " : " "));
-        TRY(reference_changes_add_quote(q, c->lines));
+        TRY(add_quote(q, c->lines));
     }
     return GZ_OK;
 }

@@ -6,5 +6,3 @@
  * dropped and added. */
 enum gz_err reference_changes_list(const struct reference_data *before,
                                    const struct reference_data *after, struct buf *lines);
-/* Appends a line such as "LPR 2026-12-21 3.00% 3.50%". */
-enum gz_err reference_changes_add_quote(const struct prime_rate_announcement *q, struct buf *lines);

@@ -186,18 +186,6 @@ static void merge_quotes(struct reference_data *data)
     }
 }
 
-void reference_data_extend_lpr(struct reference_data                *data,
-                               const struct prime_rate_announcement *quotes, size_t n)
-{
-    const int64_t known_until = date_to_days(data->last_lpr_day);
-    for (size_t i = 0; i < n && data->quotes_n < COUNT_OF(data->quotes); i++) {
-        if (date_to_days(quotes[i].from) <= known_until) continue;
-        data->quotes[data->quotes_n++] = quotes[i];
-        data->last_lpr_day = eve_of_next_quote(quotes[i].from);
-    }
-    set_reference_versions(data);
-}
-
 /* --- decoding --------------------------------------------------------------------------------- */
 
 struct reference_reader {

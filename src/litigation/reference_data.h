@@ -38,9 +38,6 @@ enum gz_err reference_data_decode(struct bytes text, struct date today, struct r
 /* The same for a text that was accepted earlier, perhaps by another release or clock. */
 enum gz_err reference_data_decode_stored(struct bytes text, struct reference_data *out,
                                          struct buf *why);
-/* Appends those of these quotes, which are sorted by day, that lie after data->last_lpr_day. */
-void        reference_data_extend_lpr(struct reference_data                *data,
-                                      const struct prime_rate_announcement *quotes, size_t n);
 /* `data` must never be freed, because other threads may be reading it. */
 void        reference_data_install(const struct reference_data *data);
 const struct reference_data *reference_data_now(void); /* never NULL */

@@ -40,18 +40,15 @@ const char *customer_address_config_error(const struct config *config)
     return NULL;
 }
 
-bool customer_and_staff_sites_share_https_gateway(const struct config *config)
+bool bank_phone_lacks_port(const struct config *config)
 {
-    return config_integer(config, "pages_port") != 0 && !customer_site_has_separate_port(config) &&
-           is_https(config_text(config, "pages_url"));
+    return config_integer(config, "pages_port") != 0 && !customer_site_has_separate_port(config);
 }
 
 enum gz_err bank_phone_open(const struct config *config, const struct bank *bank,
                             struct page_house name_lookup, struct bank_phone *out)
 {
     const char *defect = customer_address_config_error(config);
-    const char *url =
-        config_text(config, customer_site_has_separate_port(config) ? "customer_url" : "pages_url");
     if (defect != NULL) return process_say("bank", defect, GZ_MALFORMED, &(struct buf){0});
     TRY(job_open(&person_index_job, bank, NULL, &out->job));
     if (config_integer(config, "pages_port") == 0) return GZ_OK;
@@ -62,7 +59,7 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
         .cookie_name = "phone_session",
         .form_max = DEPOSIT_SEALED_MAX + PAGE_BODY_MAX,
         .form_too_large_message = "文件不能超过 20 MB。请截图，或者分成几份。",
-        .is_https = is_https(url),
+        .is_https = is_https(config_text(config, "customer_url")),
         .is_ticket_sign_in_only = strcmp(config_text(config, "phone_passwords"), "false") == 0,
         .house = name_lookup,
         .pool = bank->pool,
@@ -76,13 +73,8 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
 enum gz_err bank_phone_open_pages(struct bank_phone *p, struct pages *pages,
                                   const struct pages_owner *owner, const struct config *config)
 {
-    if (customer_and_staff_sites_share_https_gateway(config))
-        log_line(LOG_WARNING, "bank",
-                 "customers share the staff's listener: set customer_port and customer_url");
-    if (!customer_site_has_separate_port(config)) {
-        pages->phone = &p->pages;
+    if (!customer_site_has_separate_port(config))
         return pages_start_web_server(pages, owner, config);
-    }
     pages->customer_url = config_text(config, "customer_url");
     TRY(pages_start_web_server(pages, owner, config));
     p->listener = (struct public_listener){.paths = PUBLIC_PATHS("/phone"),

@@ -1,6 +1,5 @@
 /* The part of the bank process that serves borrowers in the bank's phone app (/phone/api/) and
- * indexes loans by person. It listens on customer_port if that is set, otherwise on the staff's
- * port. */
+ * indexes loans by person. Without customer_port, it serves no pages. */
 #pragma once
 #include "api/people/customer_app_routes.h"
 #include "api/people/consent_and_privacy_pages.h"
@@ -33,9 +32,8 @@ enum gz_err bank_phone_open_pages(struct bank_phone *p, struct pages *pages,
 /* Returns a message about an error in the settings customer_port and customer_url, with its remedy,
  * or NULL if they are valid. */
 const char *customer_address_config_error(const struct config *config);
-/* Whether customers and staff share one listener behind an HTTPS gateway, so that everybody who can
- * reach /phone can also reach the staff's sign-in page. */
-bool        customer_and_staff_sites_share_https_gateway(const struct config *config);
+/* Whether staff have their pages, and customers do not. */
+bool        bank_phone_lacks_port(const struct config *config);
 
 /* Starts the job that sends messages to customers through the bank's app. First set p->site.shelf
  * to the store of lawsuit settings. Prints configuration errors to standard error. */

@@ -223,9 +223,9 @@ static enum gz_err open_database_and_encrypted_file_stores(struct court_platform
 {
     DEFER(buf_fini) struct buf why = {0};
     struct db                 *writer = NULL;
-    enum gz_err                e = process_open_court_database(p->config, &writer, &why);
+    enum gz_err                e = process_open_for_start(p->config, &writer, &why);
     while (outage_watch_awaits(&p->outage, p->config, e, &why))
-        e = process_open_court_database(p->config, &writer, &why);
+        e = process_open_for_start(p->config, &writer, &why);
     if (e == GZ_OK) e = db_pool_open(&writer, &p->pool);
     TRY(process_say("court", "数据库无法打开 (database)", e, &why));
     TRY(outage_watch_open(&p->outage, p->pool));
@@ -582,7 +582,7 @@ static enum gz_err start_court_platform(struct court_platform_process *p)
     TRY(expiry_watch_open_for_filer_keys(
         p->config, (struct admitted_filer_keys){p->admissions_n, p->admissions}, &p->expiries));
     TRY(open_database_and_encrypted_file_stores(p));
-    TRY(reference_file_watch(p->config, p->pool, "", &p->reference_watch));
+    TRY(reference_file_watch(p->config, p->pool, &p->reference_watch));
     TRY(process_say("court", "实名管理 (people)",
                     process_people_open(p->config, p->pool, p->vaults[SIDE_IDENTITY]), &why));
     TRY(lock_chain_submission_file(p));
@@ -619,6 +619,6 @@ int command_court_process(int argc, char **argv)
     pair_begin_serving(p.pair);
     log_line(LOG_INFO, "court", "running origin=%s genesis=%s port=%u", p.genesis.origin,
              p.genesis.hash, http_server_port(p.server));
-    log_line(LOG_INFO, "court", "ending signal=%d", process_wait());
+    log_line(LOG_INFO, "court", "ending signal=%d", process_serve_store(p.pool));
     return STATUS_OK;
 }

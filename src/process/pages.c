@@ -10,8 +10,6 @@
 #include "host/http_public.h"
 #include "process/process.h"
 
-#define PHONE_FORM "/phone" PAGE_FORM_PREFIX
-
 void pages_add(struct pages *p, void *ctx, const struct page_route *routes, size_t n)
 {
     assert(p->staff.route_lists_n < PAGE_PARTS_MAX);
@@ -56,26 +54,6 @@ static enum gz_err handle_staff_api_request(void *ctx, const struct http_request
     return page_site_handle_request(&((struct pages *)ctx)->staff, r, reply);
 }
 
-static enum gz_err handle_customer_api_request(void *ctx, const struct http_request *r,
-                                               struct http_reply *reply)
-{
-    struct page_site *phone = ((struct pages *)ctx)->phone;
-    return phone == NULL ? GZ_MISSING : page_site_handle_request(phone, r, reply);
-}
-
-static enum gz_err begin_customer_form_upload(void *ctx, const struct http_request *r,
-                                              struct http_reply *reply, void **state)
-{
-    struct page_site *phone = ((struct pages *)ctx)->phone;
-    return phone == NULL ? GZ_MISSING : page_form_begin_upload(phone, r, reply, state);
-}
-
-static enum gz_err finish_customer_form_upload(void *ctx, const struct http_request *r,
-                                               struct http_reply *reply)
-{
-    return page_form_handle_request(((struct pages *)ctx)->phone, r, reply);
-}
-
 static enum gz_err handle_public_api_request(void *ctx, const struct http_request *r,
                                              struct http_reply *reply)
 {
@@ -87,10 +65,11 @@ static enum gz_err serve_static_file_or_redirect(void *ctx, const struct http_re
 {
     struct pages *p = ctx;
     const char   *target = http_request_head(r)->target;
-    if (p->customer_url == NULL || !bytes_starts(bytes_str(target), BYTES_LIT("/phone")))
+    if (!bytes_starts(bytes_str(target), BYTES_LIT("/phone")))
         return web_files_handle_request(&p->entries, r, reply);
-    /* Redirect to the customers' separate server. The URL fragment survives a redirect, so sign-in
-     * links with the old address still work. */
+    if (p->customer_url == NULL) return GZ_MISSING;
+    /* Customers have been sent links to this address. The URL fragment survives a redirect, so
+     * sign-in links work too. */
     reply->status = 302;
     reply->content_type = "text/plain";
     return buf_add_all(&reply->fields, "Location: ", p->customer_url, target, "\r\n");
@@ -101,9 +80,6 @@ static void build_web_server_routes(struct pages *p)
     const struct http_route own[PAGES_ROUTES] = {
         {"GET", "/api/", handle_staff_api_request, 0},
         {"POST", "/api/", handle_staff_api_request, PAGE_BODY_MAX},
-        {"GET", "/phone/api/", handle_customer_api_request, 0},
-        {"POST", "/phone/api/", handle_customer_api_request, 0},
-        {"POST", PHONE_FORM, finish_customer_form_upload, SIZE_MAX},
         {"GET", "/open/api/", handle_public_api_request, 0},
         {"GET", "/", serve_static_file_or_redirect, 0},
         {"POST", PAGE_FORM_PREFIX, finish_staff_form_upload, SIZE_MAX}};
@@ -124,10 +100,6 @@ static void build_web_server_routes(struct pages *p)
                                                      .open = begin_staff_form_upload,
                                                      .take = page_form_receive_chunk,
                                                      .close = page_form_free_upload};
-    p->received[p->uploads.n + 1] = (struct http_upload){.prefix = PHONE_FORM,
-                                                         .open = begin_customer_form_upload,
-                                                         .take = page_form_receive_chunk,
-                                                         .close = page_form_free_upload};
 }
 
 /* --- Checking the handlers against the route table -------------------------------------------- */
@@ -195,7 +167,6 @@ enum gz_err pages_start_web_server(struct pages *p, const struct pages_owner *ow
     pages_assert_handlers_match_routes(&p->uploads, &p->staff);
     for (size_t i = 0; i < p->uploads.n; i++)
         assert(route_table_has_upload_endpoint(owner->door, p->uploads.list[i].upload));
-    if (p->phone != NULL) pages_assert_handlers_match_routes(&p->uploads, p->phone);
     p->staff.prefix = "/api/";
     p->staff.form_max = PAGE_FORM_MAX;
     p->staff.form_too_large_message = PAGE_FORM_TOO_LARGE;
@@ -213,7 +184,7 @@ enum gz_err pages_start_web_server(struct pages *p, const struct pages_owner *ow
                                    .routes = p->routes,
                                    .routes_n = PAGES_ROUTES + p->uploads.n,
                                    .uploads = p->received,
-                                   .uploads_n = p->uploads.n + 2,
+                                   .uploads_n = p->uploads.n + 1,
                                    .write_refusal = problem_write_page_refusal};
     const enum gz_err         e = http_server_open(&o, &p->server);
     if (e != GZ_OK) process_say_not_listening(owner->process, &o, e);

@@ -8,22 +8,20 @@
 #include "api/people/staff_accounts_page.h"
 #include "host/config.h"
 
-enum { PAGES_THREADS = 16, PAGES_ROUTES = 8 };
+enum { PAGES_THREADS = 16, PAGES_ROUTES = 5 };
 
 struct pages {
-    struct page_site  staff; /* The staff's API, at /api/. */
-    struct page_site *phone; /* The customers' mobile API at /phone/api/. Borrowed; may be NULL. */
+    struct page_site staff; /* The staff's API, at /api/. */
     /* The URL of the customers' separate server, to which requests for /phone are redirected; NULL
      * if there is none. */
-    const char       *customer_url;
+    const char      *customer_url;
     struct public_pages_api public; /* The API of the public pages, at /open/api/. */
     struct accounts_page_context     accounts;
     struct page_entries              entries;
     struct streamed_upload_endpoints uploads;
     struct http_route   routes[PAGES_ROUTES + PAGE_UPLOADS_MAX]; /* The HTTP server's routes. */
-    /* The handlers for streamed request bodies: one per file upload, and two for forms with
-     * files. */
-    struct http_upload  received[PAGE_UPLOADS_MAX + 2];
+    /* The handlers for streamed request bodies: one per file upload, and one for forms. */
+    struct http_upload  received[PAGE_UPLOADS_MAX + 1];
     struct http_server *server; /* NULL if no port is configured. */
 };
 /* pages_add and pages_add_upload_endpoint register routes of the staff's web UI. Call them before

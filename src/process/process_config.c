@@ -306,7 +306,7 @@ const struct config_row bank_config[] = {
      .max = 65535,
      .preset = "0",
      .sentence = "客户网页 (/phone、/verify、/about) 的监听端口，只在本机回环地址，不含工作台；"
-                 "0 为与工作台共用 pages_port，此时不得向互联网开放"},
+                 "0 为不开放"},
     OPTIONAL_ROW("customer_url", CONFIG_STRING, PROCESS_URL_MAX,
                  "客户网页的公开地址，如 https://m.bank.example，不带路径"),
     MESSAGE_ROWS,

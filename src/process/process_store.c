@@ -1,5 +1,6 @@
 #include "process/process_store.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <sys/stat.h>
 #include <sys/utsname.h>
@@ -9,8 +10,10 @@
 #include "base/refusal.h"
 #include "process/court_config.h"
 #include "process/pair_config.h"
+#include "process/process.h"
 #include "process/process_journal.h"
 #include "store/db/db_move.h"
+#include "store/db/migration.h"
 #include "store/db/pg_lease.h"
 #include "vault/object_owner.h"
 
@@ -116,25 +119,37 @@ bool process_lacks_database(const struct config *c)
            access(config_text(c, "database"), F_OK) != 0;
 }
 
-static enum gz_err open_with_journal(const struct config *c, const char *house, struct db **out,
-                                     struct buf *why)
+enum gz_err process_open_for_start(const struct config *c, struct db **out, struct buf *why)
 {
     DEFER(db_close) struct db *db = NULL;
+    const bool                 is_court = config_source(c).rows == court_config;
     TRY(process_open_store(c, DB_MAKE, &db, why));
-    TRY(process_attach_journal(c, house, db, why));
+    TRY(process_attach_journal(c, is_court ? "court" : "bank", db, why));
     *out = db;
     db = NULL;
     return GZ_OK;
 }
 
-enum gz_err process_open_database(const struct config *c, struct db **out, struct buf *why)
+static enum gz_err mark_as_served(struct db_pool *pool)
 {
-    return open_with_journal(c, "bank", out, why);
+    DB_SESSION(db, pool);
+    return migration_mark_served(db);
 }
 
-enum gz_err process_open_court_database(const struct config *c, struct db **out, struct buf *why)
+/* A service starts even while its journal refuses writes, so that it can answer queries. */
+int process_serve_store(struct db_pool *pool)
 {
-    return open_with_journal(c, "court", out, why);
+    while (mark_as_served(pool) != GZ_OK)
+        if (process_is_ended_within(1)) return SIGTERM;
+    return process_wait();
+}
+
+/* A command that cannot write the mark can store nothing else either, but it may still read. */
+enum gz_err process_open_database(const struct config *c, struct db **out, struct buf *why)
+{
+    TRY(process_open_for_start(c, out, why));
+    (void)!migration_mark_served(*out);
+    return GZ_OK;
 }
 
 struct master_source process_master_source(const struct config *c, enum vault_side side)

@@ -5,6 +5,7 @@
 #include "host/config.h"
 #include "process/process_config.h"
 #include "process/store_engine.h"
+#include "store/db/db_pool.h"
 #include "store/db/db_server.h"
 #include "vault/vault.h"
 
@@ -27,10 +28,13 @@ enum gz_err process_open_store(const struct config *c, enum db_access how, struc
 /* True only where it is certain that there is none; whatever else is wrong, opening tells. */
 bool        process_lacks_database(const struct config *c);
 
-/* process_open_store of the bank, made where missing, with its journal. */
+/* process_open_store for a service that is starting: made where missing, with its journal. The
+ * previous version can still take it back (store/db/migration.h). */
+enum gz_err process_open_for_start(const struct config *c, struct db **out, struct buf *why);
+/* process_wait for a service whose start has succeeded. It first locks out older versions. */
+int         process_serve_store(struct db_pool *pool);
+/* process_open_for_start for a command that may store something, which locks them out at once. */
 enum gz_err process_open_database(const struct config *c, struct db **out, struct buf *why);
-/* Likewise of the courts' platform. */
-enum gz_err process_open_court_database(const struct config *c, struct db **out, struct buf *why);
 /* As vaults_open, but the caller closes them after an error too. From then on a server is known to
  * have the data (store_engine.h). */
 enum gz_err process_open_vaults(const struct config *c, struct db *db, struct vault *out[SIDES],

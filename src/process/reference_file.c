@@ -4,16 +4,12 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "app/litigation/settings/suit_settings.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/json_ref.h"
-#include "host/json_type_conversions.h"
-#include "litigation/reference_changes.h"
 #include "process/pair_config.h"
 #include "process/reference_load.h"
 
@@ -53,35 +49,16 @@ static struct installed_reference_data {
     struct reference_data            data;
     struct hash                      text_hash;
     struct installed_reference_data *earlier;
-    size_t                           first_of_settings; /* The index in data.quotes. */
     bool                             is_audited;
 }                     *newest;
 static struct db_pool *audit_pool;
-static struct buf      quotes_of_settings; /* struct prime_rate_announcement */
-
-/* The bank reads the file again later in its start, and reports its faults then. */
-static enum gz_err read_quotes_of_settings(const char *path)
-{
-    DEFER(json_unref) json_t      *settings = NULL;
-    DEFER(buf_fini) struct buf     unheard = {0};
-    struct prime_rate_announcement quote;
-    if (path[0] == 0 || suit_settings_read(path, &settings, &unheard) != GZ_OK) return GZ_OK;
-    JSON_EACH(row, json_object_get(settings, "lpr"))
-        if (suit_settings_decode_loan_prime_rate(row, &quote))
-            TRY(buf_add(&quotes_of_settings,
-                        (struct bytes){(const uint8_t *)&quote, sizeof quote}));
-    return GZ_OK;
-}
 
 static enum gz_err install_reference_data(struct bytes text, const struct reference_data *data)
 {
     struct installed_reference_data *added = malloc(sizeof *added);
     char                             day[DATE_TEXT_SIZE];
     if (added == NULL) return GZ_MEMORY;
-    *added = (struct installed_reference_data){*data, hash_of(SUITE_INTL, text), newest,
-                                               .first_of_settings = data->quotes_n};
-    reference_data_extend_lpr(&added->data, (const void *)quotes_of_settings.p,
-                              quotes_of_settings.n / sizeof(struct prime_rate_announcement));
+    *added = (struct installed_reference_data){*data, hash_of(SUITE_INTL, text), newest, false};
     newest = added;
     reference_data_install(&added->data);
     if (text.n > 0)
@@ -103,12 +80,8 @@ static enum gz_err install_stored_data(const struct config *c)
 
 static enum gz_err audit_data_in_force(const struct config *c)
 {
-    DEFER(buf_fini) struct buf lines = {0};
     DB_SESSION(db, audit_pool);
-    for (size_t i = newest->first_of_settings; i < newest->data.quotes_n; i++)
-        TRY(reference_changes_add_quote(&newest->data.quotes[i], &lines));
-    TRY(reference_load_audit_file_without_load(c, db));
-    return reference_load_audit_quotes_of_settings(db, buf_bytes(&lines));
+    return reference_load_audit_file_without_load(c, db);
 }
 
 static int64_t watch_reference_file(void *config)
@@ -121,11 +94,9 @@ static int64_t watch_reference_file(void *config)
     return ALARM_PROBE_MS;
 }
 
-enum gz_err reference_file_watch(struct config *c, struct db_pool *pool, const char *suit_settings,
-                                 struct worker **out)
+enum gz_err reference_file_watch(struct config *c, struct db_pool *pool, struct worker **out)
 {
     audit_pool = pool;
-    TRY(read_quotes_of_settings(suit_settings));
     TRY(install_reference_data(BYTES_LIT(""), reference_data_built_in()));
     (void)watch_reference_file(c);
     return worker_start(watch_reference_file, c, out);

@@ -18,8 +18,6 @@ enum gz_err reference_file_read(const struct config *c, struct buf *text,
                                 struct reference_data *out, struct buf *why);
 /* Stores the text unchecked (see reference_load.h). An empty text removes the file. */
 enum gz_err reference_file_write(const struct config *c, struct bytes text, struct buf *why);
-/* Puts the stored data in force now and whenever it changes, and keeps the alarm for holidays. The
- * quotes in the bank's file of settings for suits, if its path is not "", follow the stored ones.
+/* Puts the stored data in force now and whenever it changes, and keeps the alarm for holidays.
  * What comes into force without a load gets its audit line here. */
-enum gz_err reference_file_watch(struct config *c, struct db_pool *pool, const char *suit_settings,
-                                 struct worker **out);
+enum gz_err reference_file_watch(struct config *c, struct db_pool *pool, struct worker **out);

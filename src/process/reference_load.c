@@ -13,8 +13,7 @@
 #include "process/pair_config.h"
 #include "process/process_store.h"
 
-#define ACT_OF_FILE     "reference.load"
-#define ACT_OF_SETTINGS "reference.settings"
+#define ACT_OF_FILE "reference.load"
 
 static enum gz_err check_nothing_is_lost(const struct reference_data *stored,
                                          const struct reference_data *next, struct buf *why)
@@ -58,15 +57,17 @@ static enum gz_err open_audit_log(const struct config *c, struct db **out, struc
     if (must_start_service_first(c))
         return refusef(why, GZ_MISSING, "%s 尚无数据：请先启动一次服务", pair_state_folder(c));
     if (pair_is_configured(c)) return process_open_store(c, DB_LOOK, out, why);
-    return config_source(c).rows == court_config ? process_open_court_database(c, out, why)
-                                                 : process_open_database(c, out, why);
+    return process_open_database(c, out, why);
 }
 
-static enum gz_err audit_each_change(struct db *db, const char *act,
-                                     const struct reference_load *load, struct bytes changes)
+static enum gz_err audit_each_change(struct db *db, const struct reference_load *load,
+                                     struct bytes changes)
 {
-    struct audit_entry x = {
-        .at = clock_now(), .act = act, .listener = "command", .route = "", .result = AUDIT_DONE};
+    struct audit_entry x = {.at = clock_now(),
+                            .act = ACT_OF_FILE,
+                            .listener = "command",
+                            .route = "",
+                            .result = AUDIT_DONE};
     audit_copy_text(bytes_str(load->by), x.actor, sizeof x.actor);
     audit_copy_text(bytes_str(reference_file_version(load->text).text), x.object.number,
                     sizeof x.object.number);
@@ -88,7 +89,7 @@ static enum gz_err store_with_audit_lines(const struct config *c, const struct r
     TRY(open_audit_log(c, &db, why));
     DB_BEGIN(db);
     TRY(compare_with_stored(c, next, &before, changes, why));
-    TRY(audit_each_change(db, ACT_OF_FILE, load, buf_bytes(changes)));
+    TRY(audit_each_change(db, load, buf_bytes(changes)));
     TRY(reference_file_write(c, load->text, why));
     const enum gz_err e = db_commit(db);
     if (e == GZ_OK) return GZ_OK;
@@ -116,11 +117,11 @@ static enum gz_err copy_version_of_line(void *out, const struct audit_line *line
     return GZ_OK;
 }
 
-/* A log without a line of this act stands for the empty text. */
-static enum gz_err is_last_audited_version(struct db *db, const char *act, struct bytes text,
-                                           bool *out)
+/* A log without a line of a load stands for the empty text. */
+static enum gz_err is_last_audited_version(struct db *db, struct bytes text, bool *out)
 {
-    const struct audit_query newest = {.action = bytes_str(act), .last_day = INT32_MAX, .limit = 1};
+    const struct audit_query newest = {
+        .action = bytes_str(ACT_OF_FILE), .last_day = INT32_MAX, .limit = 1};
     struct reference_version audited = reference_file_version(BYTES_LIT(""));
     TRY(audit_lines_find(db, &newest, copy_version_of_line, &audited));
     *out = strcmp(audited.text, reference_file_version(text).text) == 0;
@@ -135,7 +136,7 @@ static enum gz_err is_stored_file_audited(const struct config *c, struct db *db,
     struct reference_data      data;
     text->n = 0;
     *out = reference_file_read(c, text, &data, &damage) != GZ_OK;
-    return *out ? GZ_OK : is_last_audited_version(db, ACT_OF_FILE, buf_bytes(text), out);
+    return *out ? GZ_OK : is_last_audited_version(db, buf_bytes(text), out);
 }
 
 enum gz_err reference_load_audit_file_without_load(const struct config *c, struct db *db)
@@ -149,18 +150,6 @@ enum gz_err reference_load_audit_file_without_load(const struct config *c, struc
     if (is_audited) return GZ_OK;
     const struct reference_load found = {buf_bytes(&text), .by = "",
                                          .reason = "文件被直接改动、从备份恢复，或由旧版本导入"};
-    TRY(audit_each_change(db, ACT_OF_FILE, &found, BYTES_LIT("没有导入记录的数据生效\n")));
-    return db_commit(db);
-}
-
-enum gz_err reference_load_audit_quotes_of_settings(struct db *db, struct bytes lines)
-{
-    const struct reference_load found = {lines, .by = "", .reason = ""};
-    bool                        is_audited = false;
-    TRY(is_last_audited_version(db, ACT_OF_SETTINGS, lines, &is_audited));
-    if (is_audited) return GZ_OK;
-    DB_BEGIN(db);
-    TRY(audit_each_change(db, ACT_OF_SETTINGS, &found,
-                          lines.n > 0 ? lines : BYTES_LIT("各期均不再适用\n")));
+    TRY(audit_each_change(db, &found, BYTES_LIT("没有导入记录的数据生效\n")));
     return db_commit(db);
 }

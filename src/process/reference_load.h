@@ -15,6 +15,3 @@ enum gz_err reference_load_run(const struct config *c, const struct reference_lo
 
 /* Writes an audit line if the stored text is not the one that the audit log names last. */
 enum gz_err reference_load_audit_file_without_load(const struct config *c, struct db *db);
-/* `lines` has a line for each quote in force that comes from the settings for suits. They are
- * written to the audit log unless they are the ones that it names last. */
-enum gz_err reference_load_audit_quotes_of_settings(struct db *db, struct bytes lines);

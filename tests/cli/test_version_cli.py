@@ -51,7 +51,7 @@ def upgrade(folder):
             witnesses.append(start_witness(place, config))
         told = json.loads(run(place, "version", "--json").stdout)
         seen = {p["pid"]: (p["version"], p["is_replaced"], p["config"]) for p in told["processes"]}
-        assert seen == {witnesses[0].pid: ("0.1.0", True, str(configs[0])),
+        assert seen == {witnesses[0].pid: ("?", True, str(configs[0])),
                         witnesses[1].pid: (older, True, str(configs[1])),
                         witnesses[2].pid: (number, False, str(configs[2]))}, told
         said = run(place, "version")

@@ -17,7 +17,7 @@ from support.consortium import free_ports, run
 from support.court.court_client import SigningKey, signed_headers
 from support.court.registered_suit import date_in_days
 from support.http_api.route_table import ROUTES, Route
-from support.page_client import PREFIXES
+from support.page_client import PREFIXES, customer_port
 from support.robots.fake_robot import PIXEL, FakeRobot, UnixHttpConnection
 from support.suits.defendant_phone_checks import PASSWORD
 from support.waiting import until
@@ -555,7 +555,7 @@ def check_commands_on_many(doors: RouteClients, staff: list[Person], check: Any)
 def check_route_access(doors: RouteClients, pages_port: int, served: dict[str, str],
                        check: Any) -> None:
     """served: the suit's reference and court, and the identity number of its borrower."""
-    doors.at |= dict.fromkeys(("bank", "phone", "open"), pages_port)
+    doors.at |= {"bank": pages_port, "open": pages_port, "phone": customer_port(pages_port)}
     house = doors.staff("bank", "officer", "house", "云汀分行")
     suit = doors.page(house, f"suits/{served['reference']}")
     listed = doors.page(house, "suits")

@@ -11,12 +11,10 @@ from support.bank.staff_forms import repayment
 from support.consortium import Checks, Consortium
 from support.court.docket_form import enter_step
 from support.court.judgment_pdfs import text_to_pdf
-from support.court.rules_gateway import RulesGateway
 from support.defendant_portal import DefendantPortal
 from support.evidence_client import Api
 from support.suits import motions
 from support.suits.imported_suits import ImportedSuits
-from support.suits.lived_suit import POLICY
 from support.suits.settlements import pdf_text
 from support.waiting import until
 from support.year.simulation import set_simulated_date, simulated_unix_time
@@ -80,10 +78,6 @@ class Suits(ImportedSuits):
 def has_all(what, text, *words, without=()):
     wrong = [one for one in words if one not in text] + [one for one in without if one in text]
     check(what, not wrong, (wrong, text))
-
-
-def warnings(life, suit):
-    return str(life.reviewer.ask(f"reviews/{suit}")["page"].get("court_warnings", ""))
 
 
 def check_review(life, suit, total):
@@ -227,21 +221,15 @@ def check_enforcement(life, portal, suit):
 
 def main():
     set_simulated_date(FILED - timedelta(1))
-    with Consortium() as chain, RulesGateway(chain.base_port + 5) as gateway:
-        gateway.rules = json.loads(POLICY.read_text()) | {
-            "capabilities": ["day_fields", "award_elements", "due_by_complaint"]}
+    with Consortium() as chain:
         portal = DefendantPortal(chain)
-        life = Suits(chain, FILED, gateway)
+        life = Suits(chain, FILED)
         life.import_rows(RUNNING, ITEMISED, MISTYPED)
         life.repay(MISTYPED, BOOKS - timedelta(30), "100.00", "0.00")
         life.submit()
         suits = [life.draft(one) for one in (RUNNING, ITEMISED, MISTYPED)]
         running, itemised, mistyped = suits
-        check("the reviewer is warned of an older platform",
-              until(lambda: "账面余额" in warnings(life, running)))
-        gateway.rules = None
         life.go_to(FILED + timedelta(1))
-        check("but not of this one", until(lambda: not warnings(life, running)))
         for suit in suits:
             life.file(suit)
         check_review(life, running, "449496.63")

@@ -2,16 +2,13 @@
 """A bank delivers a sued loan's records to a real court: after the receipt, after a repayment, each
 week and on a hearing's day, through an outage and a restore of either side, until the judgment.
 
-GUZHENG_RELEASED may name a released program, whose verifier then checks the deliveries too.
 With GUZHENG_SOAK, the loan has more entries than one ZIP may hold."""
 import base64
 import http.client
 import io
 import json
-import os
 import re
 import shutil
-import subprocess
 import threading
 import zipfile
 from datetime import datetime, timedelta
@@ -20,7 +17,7 @@ from urllib.parse import parse_qs, urlsplit
 
 from support.bank.case_commands import CaseCommands
 from support.case_system_events import report_case_event
-from support.consortium import COURTS, PROGRAM, Checks, Consortium, run
+from support.consortium import COURTS, Checks, Consortium, run
 from support.court.court_services import SOAK, CourtServices, file_and_accept_suits
 from support.evidence_client import Api, batch, lines, wait_published
 from support.suits.defendant_phone_checks import (
@@ -231,10 +228,8 @@ def check_verifiers(w, deliveries):
     folder = w.chain.folder / "unpacked"
     for delivery in deliveries:
         delivery.zip.extractall(folder)
-    for program in filter(None, (PROGRAM, os.environ.get("GUZHENG_RELEASED"))):
-        done = subprocess.run([program, "verify", "--policy", w.chain.policy, folder],
-                              capture_output=True, text=True, check=False)
-        check(f"{program} verifies the unpacked ZIP", done.returncode == 0, done)
+    done = run("verify", "--policy", w.chain.policy, folder)
+    check("the unpacked ZIP verifies", done.returncode == 0, done)
 
 
 def check_first_delivery(w):

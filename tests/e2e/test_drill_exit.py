@@ -12,10 +12,9 @@ from contextlib import chdir
 from importlib import import_module
 from pathlib import Path
 
-import yaml
 
 from support.browser import node_for_browser
-from support.consortium import PROGRAM, ROOT, Checks, run
+from support.consortium import PROGRAM, ROOT, Checks, free_ports, run
 from support.documents.self_checking_html import alter_originals, embedded_archive_base64
 from support.named_accounts import NamedAccounts
 from support.page_client import PageClient
@@ -77,11 +76,13 @@ def check_named_export(check, stage, house):
 
 def check_running_again(check, stage, pages):
     Path("retired-bank").rename(stage.folders["bank"])
+    port = free_ports(1)
+    stage.configure({"customer_port": port, "customer_url": f"http://127.0.0.1:{port}"})
     stage.restart_later(rehearsal.LAST_DAY)
     number = rehearsal.verify_package(stage, pages[0])
     stage.must("account", "add", "--config", stage.config("bank"), "--role", "borrower", "--by",
                "test", typed=f"{number}\n{stage.password}")
-    phone = PageClient(yaml.safe_load(stage.config("bank").read_bytes())["pages_port"], "phone")
+    phone = PageClient(port, "phone")
     phone.start_session(id_number=number, password=stage.password)
     check("a customer downloads his own package on the phone",
           phone.call("GET", "exit/package") == (200, pages[0].read_bytes()))

@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
 """Loans are sued on their books, from filing to the enforcement application. The judge finds
 another balance, deducts repayments in his own words or in the draft, or grants the claim.
-with_released_side.py runs this with an earlier release on one side. All people are invented."""
+All people are invented."""
 import json
-import os
 import re
 from datetime import date
 from decimal import Decimal
@@ -11,7 +10,6 @@ from functools import partial
 from time import time as unix_time
 from types import SimpleNamespace
 
-from support import schemas
 from support.bank.case_commands import CaseCommands
 from support.bank.staff_forms import repayment
 from support.consortium import Checks, Consortium
@@ -34,7 +32,6 @@ from old_loans import NUMBERS, address
 from parties import OWNER
 
 check = Checks()
-IS_OLD_BANK, IS_OLD_COURT = (os.environ.get("RELEASED_SIDE") == one for one in ("bank", "court"))
 FILED, HEARD, ENFORCED = date(2026, 3, 19), date(2026, 4, 14), date(2026, 6, 1)
 OMITTED = {"on": "2026-01-12", "amount": "20000.00"}
 PAID, OTHER = {"on": "2026-03-25", "amount": "5000.00"}, {"on": "2026-03-20", "amount": "644.00"}
@@ -207,11 +204,10 @@ def find_balance(suit):
     page = suit.life.contest(suit.reference)
     check("the finding on the sum offers the balance", page["topic-6"]["books"]
           == {"on": "2026-03-15", "principal": "150000.00", "interest": "8415.00"}, page["topic-6"])
-    above_books = () if IS_OLD_COURT else (({"principal": "150000.01"}, "多于账面的 150,000.00 元"),
-                                           ({"interest": "8415.01"}, "“利息”多于账面"))
     for wrong, words in (({"interest": ""}, "均须填写"), ({"balance_on": ""}, "余额日"),
                          ({"result": "proved"}, "不能同时调整"), ({"text": ""}, "理由"),
-                         *above_books):
+                         ({"principal": "150000.01"}, "多于账面的 150,000.00 元"),
+                         ({"interest": "8415.01"}, "“利息”多于账面")):
         status, answer = suit.life.judge.send(f"{suit.case}/findings",
                                               {"act": "save", "issue": "topic-6", **FOUND, **wrong})
         check(f"a finding is refused: {words}", status == 400 and words in str(answer), answer)
@@ -243,8 +239,7 @@ def try_disputed_suit(suit):
           == suit.life.clerk.ask(suit.case)["operative"]["confirmed"]["total"] == "138037.00")
     check("bank and phone add the interest since", suit.owed() == (DISPUTED_SUMS[0],) * 2,
           suit.owed())
-    check("the part says that no principal is left open",
-          IS_OLD_COURT or suit.sent_part()["not_due"] == "0.00")
+    check("the part says that no principal is left open", suit.sent_part()["not_due"] == "0.00")
     check("and the cut is no full win", suit.debt()["is_less"])
 
 
@@ -265,22 +260,15 @@ def check_lists(suit, total, deducted, declined=None):
     """The earlier platform shows no lists."""
     views = suit.life.judge.ask(suit.case)["operative"]["confirmed"], suit.on_party_page()
     check(f"judge and defendant see {total}", all(one["total"] == total for one in views), views)
-    check("with the same repayments as the bank, and no cut-off day", IS_OLD_COURT or all(
+    check("with the same repayments as the bank, and no cut-off day", all(
         (one.get("repayments"), one.get("declined")) == (deducted, declined)
         and "deducted_until" not in one for one in (*views, suit.sent_part())), views)
 
 
-def check_later_repayment_at_bank(suit, total, typed=None):
-    """The part lists a repayment after the sums' day, which the earlier bank would deduct again."""
-    sent = suit.sent_part()
-    check("the part has a type of its own, and is complete",
-          IS_OLD_COURT or (sent["type"], sent["all_repayments"]) == ("guzheng/operative/v4", True))
-    if IS_OLD_BANK:
-        until(lambda: str(suit.life.officer.ask(suit.judged)), lambda page: "格式版本" in page)
-        check("the earlier bank refuses it, and shows no sum",
-              "owed" not in suit.debt() and not suit.phone.suit_status()["owed"], suit.debt())
-        return
-    suit.adopt(typed)
+def check_later_repayment_at_bank(suit, total):
+    """The part lists a repayment after the sums' day, which the bank must not deduct again."""
+    check("the part is complete", suit.sent_part()["all_repayments"])
+    suit.adopt()
     check(f"bank and phone show {total} without a question",
           suit.owed() == (total,) * 2 and not suit.offered("deducted"), suit.debt())
 
@@ -289,10 +277,9 @@ def check_adopted_repayment_travels(suit):
     suit.find("adopt", keys=[suit.recorded()[0]["key"]])
     suit.hear()
     form = suit.seal_own_order("85000", "2026年2月28日", "4644")
-    if not IS_OLD_COURT:
-        check("the judge's finding answers for him, and no field names a day",
-              form.page["deduction"]["fields"][0]["known"] == "与认定相同"
-              and "还款扣减截止日" not in str(form.fields), form.page)
+    check("the judge's finding answers for him, and no field names a day",
+          form.page["deduction"]["fields"][0]["known"] == "与认定相同"
+          and "还款扣减截止日" not in str(form.fields), form.page)
     form.submit({"deduction": ""}, only_typed=True)
     check_lists(suit, "89644.00", [PAID])
     check_later_repayment_at_bank(suit, DEDUCTED_SUMS[0])
@@ -304,15 +291,13 @@ def check_declined_repayment_is_not_swallowed(suit):
     suit.find("decline", keys=[earlier["key"]], text="系归还另一笔借款")
     suit.find("adopt", keys=[later["key"]])
     suit.hear()
-    suit.seal_own_order("85000", "2026年2月28日", "4000").submit(
-        {"deducted_until": PAID["on"]} if IS_OLD_COURT else {})
+    suit.seal_own_order("85000", "2026年2月28日", "4000").submit({})
     check_lists(suit, "89000.00", [PAID], [OTHER])
     check_later_repayment_at_bank(suit, DEDUCTED_SUMS[0] - 2 * 644)
     page = str(suit.life.officer.ask(suit.judged))
     check("only one is marked as the judgment's",
-          IS_OLD_BANK or page.count("（判项已扣除）") == page.count("从判项金额中扣除") == 1, page)
-    check("the bank says that it demands less than the judgment",
-          IS_OLD_BANK or IS_OLD_COURT or "少于判决" in page)
+          page.count("（判项已扣除）") == page.count("从判项金额中扣除") == 1, page)
+    check("the bank says that it demands less than the judgment", "少于判决" in page)
 
 
 def check_question(form):
@@ -337,11 +322,10 @@ def answer_for_unruled_repayment(suit):
     suit.hear()
     form = suit.seal_own_order("85000", "2026年2月28日", "4000")
     answer = {"deduction": "只扣除了上列还款"}
-    if not IS_OLD_COURT:
-        check_question(form)
+    check_question(form)
     form.submit(answer)
     check_lists(suit, "89000.00", [PAID])
-    check_later_repayment_at_bank(suit, DEDUCTED_SUMS[0] - 644, answer if IS_OLD_COURT else None)
+    check_later_repayment_at_bank(suit, DEDUCTED_SUMS[0] - 644)
 
 
 def check_one_payment_under_two_days(suit):
@@ -363,10 +347,9 @@ def check_one_payment_under_two_days(suit):
     check_lists(suit, one, [proved])
     suit.adopt()
     check("the bank does not deduct its booking again", suit.owed() == (None, None), suit.debt())
-    if not IS_OLD_BANK:
-        answer_deduction(suit.life.officer, suit.reference, "即2026年3月24日")
-        check("but links it to the court's line",
-              Decimal(one) < suit.owed()[0] < Decimal(one) + 21 * 27, suit.debt())
+    answer_deduction(suit.life.officer, suit.reference, "即2026年3月24日")
+    check("but links it to the court's line",
+          Decimal(one) < suit.owed()[0] < Decimal(one) + 21 * 27, suit.debt())
 
 
 def judge_proved_repayment(suit):
@@ -379,17 +362,15 @@ def judge_proved_repayment(suit):
 def check_proved_repayment_booked_later(suit):
     suit.repay("2025-06-10", "28000.00")  # The claim's balance allows for it.
     suit.repay("2026-05-19", "300.00")
-    if not IS_OLD_BANK:
-        answer_deduction(suit.life.officer, suit.reference, "未扣除")
+    answer_deduction(suit.life.officer, suit.reference, "未扣除")
     before = suit.owed()
     check("another repayment leaves the sum running", all(before), suit.debt())
     for part in ("15000.00", "5000.00"):
         suit.repay("2026-05-20", part)
     check("a proved repayment that is booked under a later day is not deducted again",
           suit.owed() == (None, None), suit.debt())
-    if not IS_OLD_BANK:
-        answer_deduction(suit.life.officer, suit.reference, "即", "即")
-        check("also after the officer has linked it", suit.owed() == before, suit.debt())
+    answer_deduction(suit.life.officer, suit.reference, "即", "即")
+    check("also after the officer has linked it", suit.owed() == before, suit.debt())
 
 
 def check_full_win(suit):
@@ -417,9 +398,6 @@ def check_application(suit, principal, total):
 
 
 def main():
-    # Today's schemas do not describe an earlier release's pages.
-    for side in ("bank", "phone") if IS_OLD_BANK else ("court", "party") if IS_OLD_COURT else ():
-        schemas.api(side).is_checking = False
     set_simulated_date(FILED)
     with Consortium() as chain:
         portal = DefendantPortal(chain)
@@ -438,8 +416,7 @@ def main():
         check_adopted_repayment_travels(adopted)
         check_scan_of_draft_with_gaps(scanned)
         answer_for_unruled_repayment(unruled)
-        if not IS_OLD_COURT:
-            check_one_payment_under_two_days(redated)
+        check_one_payment_under_two_days(redated)
         check_full_win(won)
         judge_proved_repayment(proved)
 
@@ -448,7 +425,7 @@ def main():
         life.import_sheets({"不良清单": [corrected]}, with_scans=False)
         disputed.take_effect()
         check_application(disputed, "130,000.00", DISPUTED_SUMS[1])
-        for suit, cut in () if IS_OLD_BANK else ((unruled, 644), (adopted, 0)):
+        for suit, cut in (unruled, 644), (adopted, 0):
             suit.take_effect()
             check_application(suit, "85,000.00", DEDUCTED_SUMS[1] - cut)
         check_proved_repayment_booked_later(proved)

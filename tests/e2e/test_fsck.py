@@ -14,7 +14,7 @@ UUID = re.compile(r"\b[0-9a-f]{8}-[0-9a-f-]{27}\b")
 
 # What is compared with the log instead has no sum: places, times, counts.
 NO_SUM = ("batch", "submission_answer", "migration", "file_digest", "fingerprint", "outbox",
-          "place", "publication", "swept")
+          "place", "publication", "swept", "stored_format")
 # Where these are damaged, the records are read in their place.
 NO_SUM += ("loan_branch", "branch_feed")
 # No evidence: how far jobs have come, and what was told of a file, which is sealed and goes soon.

@@ -1,68 +1,80 @@
-#!/usr/bin/env python3
-"""A bank learns from the court's rules what the platform understands. It warns the operator and the
-reviewer of an older platform, and stops by itself after the upgrade."""
-import json
-import urllib.request
-
-from support.bank.case_commands import PASSWORDS, CaseCommands, run_with_stdin
+#!/usr/bin/python3
+"""While the platform lacks a capability, suits and motions wait with a task and an alarm. The
+counter stays open, and the rest leave by themselves after the platform's upgrade."""
+from support.bank.case_commands import PASSWORDS
 from support.consortium import Checks, Consortium, run
-from support.court.court_services import CourtServices
+from support.court.court_services import file_and_accept_suits, filing_statuses
 from support.court.rules_gateway import RulesGateway
-from support.page_client import PageClient
-from support.waiting import is_listening, until
+from support.loans.scripted_loan import SCAN
+from support.suits import motions
+from support.suits.settlements import LoanToSettle, SettlementSetup
+from support.waiting import until
 
 check = Checks()
-WARNING = "版本较旧"
+TASK = "court_outdated"
+
+
+def without_books(rules):
+    return {"capabilities": [name for name in rules["capabilities"] if name != "books"]}
+
+
+def with_later_names(rules):
+    return {"capabilities": ["later", 1, *rules["capabilities"]]}
+
+
+def restart(w):
+    """A bank asks for the rules when it starts."""
+    w.chain.stop("bank")
+    w.chain.start("bank")
+    w.chain.wait_ready()
+    return [motions.BankStaffClient(w.courts.pages_port, name, PASSWORDS[name])
+            for name in ("yu", "feng")]
+
+
+def filing(w, reference):
+    """Its state and its open tasks."""
+    listed = {one["reference"]: one for suit in w.desk.ask("yu", "status")[1]["suits"]
+              for one in suit["filings"]}
+    return listed[reference]["state"], {task["task"] for task in listed[reference]["tasks"]}
 
 
 def main():
-    with Consortium() as chain, RulesGateway(chain.base_port + 5) as gateway:
-        courts, desk = CourtServices(chain, 0), CaseCommands(chain)
-        desk.branch = "云汀分行"
-        platform = f"http://127.0.0.1:{chain.base_port + 5}"
-        desk.config.write_text(desk.config.read_text().replace(
-            platform, f"http://127.0.0.1:{gateway.port}"))
-        courts.start("court")
-        until(lambda: is_listening(chain.base_port + 5))
-        with urllib.request.urlopen(f"{platform}/v1/policy") as answer:
-            rules = json.load(answer)
-        check("the platform announces its capabilities",
-              "day_fields" in rules.get("capabilities", []))
-        oldest = {name: value for name, value in rules.items() if name != "capabilities"}
-        gateway.rules = oldest
-        desk.set_up()
-        desk.ask("yu", "draft", "--all")
-        reviewer = PageClient(courts.pages_port)
-        reviewer.start_session(user="feng", password=PASSWORDS["feng"])
-        waiting = until(lambda: reviewer.call("GET", "reviews")[1]["close"]["rows"])
-        reference = waiting[0]["reference"]
+    with Consortium() as chain, RulesGateway(chain.base_port + 5, None) as line:
+        w = SettlementSetup(chain, check, line)
+        accepted, online, by_hand = (LoanToSettle(w, place).suit for place in range(3))
+        file_and_accept_suits(w.desk, w.courts, [accepted])
+        line.change = without_books
+        restart(w)
+        chain.has_alarm(TASK)
+        check("the operator is told", TASK in run("status", "--socket", chain.socket).stdout)
+        officer, reviewer = restart(w)
+        for suit in online, by_hand:
+            until(lambda suit=suit: w.desk.ask("yu", "file", suit), lambda said: said[0] == 0)
+        motion = motions.draft(officer, accepted, "withdrawal", reason="双方已经达成和解")
+        motion = motions.approve(officer, reviewer, motion)
+        for reference in online, by_hand, motion["reference"]:
+            found = until(lambda reference=reference: filing(w, reference),
+                          lambda found: found != ("ready", set()))
+            check(f"{reference} waits with a task", found == ("ready", {TASK}), found)
+        page = str(officer.must_send(f"filings/{online}"))
+        check("the filing's page says why", "须先升级" in page and "改在窗口提交" in page, page)
+        until(lambda: [duty for duty in officer.must_send("today?duties=all")["duties"]
+                       if duty["code"] == "stuck"])
 
-        def warnings():
-            status, review = reviewer.call("GET", f"reviews/{reference}")
-            assert status == 200, review
-            return review["page"].get("court_warnings")
+        officer.must_send(f"suits/{by_hand}/package", {"file_mb": 20})
+        said = officer.must_send("hand-ins", {"references": [by_hand], "on": w.date_in_days(0)})
+        check("a suit may go to the counter meanwhile", not said["refused"], said)
+        motions.act(officer, motion, "counter", on=w.date_in_days(0), proof=SCAN)
 
-        chain.has_alarm("court_outdated")
-        check("the operator is warned", "code=court_outdated"
-              in run("status", "--socket", chain.socket).stdout, chain.status())
-        check("and the reviewer, on the page", WARNING in warnings()[0], warnings())
-        shown = run_with_stdin(PASSWORDS["feng"], "case", "show", reference, "--user", "feng",
-                               "--socket", chain.socket).stdout
-        check("and on the command line", WARNING in shown, shown)
-
-        for what, newer in (
-                ("an upgrade", rules),
-                ("names of a later version", {**oldest, "capabilities": ["x", 1, "day_fields"]})):
-            gateway.rules = newer
-            chain.has_no_alarm("court_outdated")
-            check(f"no warning after {what}, without a restart",
-                  until(lambda: warnings() is None))
-            chain.stop("bank")
-            gateway.rules = {**rules, "capabilities": []}
-            chain.start("bank")
-            chain.wait_ready()
-            chain.has_alarm("court_outdated")
-            reviewer.start_session(user="feng", password=PASSWORDS["feng"])
+        line.change = with_later_names
+        chain.has_no_alarm(TASK)
+        until(lambda: filing(w, online), lambda found: found[0] == "filed")
+        check("after the upgrade the other is filed, and its task has ended",
+              TASK not in filing(w, online)[1] and online in filing_statuses(w.desk))
+        listed = w.courts.run_as_clerk(filing_statuses(w.desk)[online]["court"], "list")[1]
+        check("what went to the counter is not sent too",
+              online in listed and by_hand not in listed and filing(w, by_hand)[0] != "ready"
+              and filing(w, motion["reference"])[0] == "dropped", listed)
     check.finish()
 
 

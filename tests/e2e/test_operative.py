@@ -197,7 +197,7 @@ def check_periods(s):
     s.offered("法院判项待采用")
     sent = s.sent_file()
     check("the file has the periods, under a type of their own",
-          sent["type"] == "guzheng/operative/v2" and not faults_of(sent), sent)
+          sent["type"] == "guzheng/operative/v4" and not faults_of(sent), sent)
     later = s.page()["operative"]["confirmed"]["later_interest"]
     check("the court's page words them",
           later["periods"] == ["自欠付之日起，以未还本金为基数，按合同约定的利率"], later)

@@ -106,12 +106,15 @@ def check_data_without_a_load(chain, config, port):
     file = chain.folder / "overdue/suit-facts.json"
     quote = {"on": "2027-12-20", "one_year": "3", "five_years": "3.5"}
     chain.stop("bank")
-    file.write_text(json.dumps({**json.loads(file.read_text("utf-8")), "lpr": [quote]}), "utf-8")
+    usual = file.read_text("utf-8")
+    file.write_text(json.dumps({**json.loads(usual), "lpr": [quote]}), "utf-8")
+    for done in run("bank", "--config", config), run("check-config", "--offline", config):
+        check("quotes in the suit settings are refused, and the command for them is named",
+              done.returncode == 1 and "guzheng reference load" in done.stdout + done.stderr, done)
+    file.write_text(usual, "utf-8")
     next((chain.chain / "bank").rglob("reference-data.txt")).write_text(HOLIDAYS, "utf-8")
     chain.start("bank")
-    check("the quotes of the suit settings follow the loaded ones",
-          until(lambda: f"version={version_of(HOLIDAYS)} holidays_until=2028 lpr_until=2028-01-19"
-                in (chain.folder / "bank.log").read_text("utf-8")))
+    chain.wait_ready()
     auditor = StaffClient(port, config, "fen", "auditor")
     auditor.sign_in()
 
@@ -123,9 +126,6 @@ def check_data_without_a_load(chain, config, port):
     check("a file that was edited in place has an audit line, and no loaded one has such a line",
           unloaded == [version_of(HOLIDAYS)], audited("reference.load"))
     assert load(config, WHOLE).returncode == 0
-    lines = until(lambda: audited("reference.settings"), lambda lines: len(lines) > 1)
-    check("so has a quote of the settings, and its replacement by a load",
-          [line[0] for line in lines] == ["各期均不再适用", "LPR 2027-12-20 3.00% 3.50%"], lines)
 
 
 def check_platform(config, judge, case):

@@ -1,17 +1,15 @@
 #!/usr/bin/env python3
 """The bank gives its opinion on forwarded exhibits and replies to a challenge of jurisdiction: on
 paper while the platform does not announce that it takes them, and online afterwards."""
-import json
-import urllib.request
 
 from support.bank.case_commands import PASSWORDS
 from support.bank.staff_forms import motion_step
-from support.consortium import Checks, Consortium, free_ports
+from support.consortium import Checks, Consortium
 from support.court.court_services import file_and_accept_suits, filing_statuses
 from support.court.docket_form import enter_step
+from support.court.rules_gateway import RulesGateway
 from support.documents.minimal_files import png
 from support.loans.scripted_loan import SCAN, CourtStaffClient
-from support.robots.faulty_proxy import FaultyProxy
 from support.suits import motions
 from support.suits.settlements import LoanToSettle, SettlementSetup, pdf_text
 from support.waiting import until
@@ -21,24 +19,9 @@ OPINION, REPLY = "evidence_opinion", "jurisdiction_reply"
 REASON = "该款项归还的是另一笔借款"
 
 
-class OlderPlatform(FaultyProxy):
-    """Hides the platform's capabilities until `is_upgraded` is set."""
-
-    def __init__(self, court_port):
-        self.court_port, self.is_upgraded = court_port, False
-        super().__init__(free_ports(1), court_port)
-
-    def forward_with_fault(self, asked, port):
-        if self.is_upgraded or asked.path != "/v1/policy":
-            super().forward_with_fault(asked, port)
-            return
-        with urllib.request.urlopen(f"http://127.0.0.1:{port}/v1/policy") as answer:
-            content = json.dumps({**json.load(answer), "capabilities": []}).encode()
-        asked.send_response(200)
-        asked.send_header("Content-Type", "application/json")
-        asked.send_header("Content-Length", str(len(content)))
-        asked.end_headers()
-        asked.wfile.write(content)
+def without_opinions(rules):
+    """The lower version makes the bank ask again at once."""
+    return {"version": 0, "kinds": [one for one in rules["kinds"] if one["kind"] != OPINION]}
 
 
 class Suit:
@@ -105,7 +88,7 @@ def check_on_paper(s):
           "why" in s.offer(OPINION) and "why" in s.offer(REPLY) and not s.is_due())
     number = s.forward("hand_in", name="收条")
     until(s.is_due)
-    check("the form says that an older platform does not take it",
+    check("the form says that the court does not take it online",
           "窗口" in s.offer(OPINION)["act"]["says"], s.offer(OPINION))
     motion = motions.approve(s.officer, s.reviewer,
                              motions.draft(s.officer, s.reference, OPINION, **s.stances(number)))
@@ -186,10 +169,10 @@ def check_other_ends(s):
 
 
 def main():
-    with Consortium() as chain, OlderPlatform(chain.base_port + 5) as line:
+    with Consortium() as chain, RulesGateway(chain.base_port + 5, without_opinions) as line:
         s = Suit(SettlementSetup(chain, check, line))
         check_on_paper(s)
-        line.is_upgraded = True
+        line.change = None
         check_opinion(s)
         check_reply(s)
         check_other_ends(s)

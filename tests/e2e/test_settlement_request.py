@@ -1,16 +1,14 @@
 #!/usr/bin/env python3
 """A request for a 调解书, from the bank's form through the defendants' replies and the judge's
-action to the instalments on all sides. Another comes on paper from a court whose platform takes no
-plans. All people are invented."""
+action to the instalments on all sides. Another's 调解书 comes on paper. All people are invented."""
 import json
-import urllib.request
 from contextlib import suppress
 from unittest.mock import patch
 
 from support.bank.case_commands import PASSWORDS
 from support.bank.staff_forms import progress_entry
 from support.case_system_events import report_case_event
-from support.consortium import Checks, Consortium, free_ports
+from support.consortium import Checks, Consortium
 from support.court.court_client import PDF, FilingClient, SigningKey, evidence_item, filing_document
 from support.court.court_services import file_and_accept_suits, filing_statuses
 from support.court.docket_form import enter_step
@@ -19,7 +17,6 @@ from support.court.judgment_pdfs import remove_draft_marks, text_to_pdf
 from support.defendant_portal import DefendantClient
 from support.loans.guaranteed_loan import GUARANTOR, PART, push_guaranteed_loan
 from support.loans.scripted_loan import CourtStaffClient
-from support.robots.faulty_proxy import FaultyProxy
 from support.suits import motions
 from support.suits.operative_forms import (JudgeForm, MediationForm, OfficerForm, adopt_court_part,
                                            answer_deduction)
@@ -31,25 +28,6 @@ LAWYER = "379999198704120115"
 TRANSCRIPT = ("笔录.pdf", PDF + b"%transcript")
 NEXT = ("2026-01-20", PART)
 check = Checks()
-
-
-class OlderPlatform(FaultyProxy):
-    """Announces no capabilities until `is_upgraded` is set."""
-
-    def __init__(self, court_port):
-        self.court_port, self.is_upgraded = court_port, False
-        super().__init__(free_ports(1), court_port)
-
-    def forward_with_fault(self, asked, port):
-        if self.is_upgraded or asked.path != "/v1/policy":
-            super().forward_with_fault(asked, port)
-            return
-        with urllib.request.urlopen(f"http://127.0.0.1:{port}/v1/policy") as answer:
-            content = json.dumps({**json.load(answer), "capabilities": []}).encode()
-        asked.send_response(200)
-        asked.send_header("Content-Length", str(len(content)))
-        asked.end_headers()
-        asked.wfile.write(content)
 
 
 class Suit:
@@ -139,8 +117,6 @@ def reply(visitor, motion, agrees, **more):
 
 def check_on_paper(s):
     motion = s.request()
-    check("an older platform gets the paper and the agreement, and no plan", "plan" not in s.panel()
-          and len(s.judge.ask(s.case)["requests"][0]["evidence"]) == 1 and "why" in s.offer())
     places = s.judge.ask(f"{s.case}/defendants")["parties"]
     days = f"{s.path}/days"
 
@@ -512,10 +488,10 @@ def check_split(s):
 
 def main():
     set_simulated_date("2026-01-12")
-    with Consortium() as chain, OlderPlatform(chain.base_port + 5) as line:
+    with Consortium() as chain:
         key = SigningKey(chain.folder / "filer.pem", "ccb.sd")
         append_lines(chain.chain / "court-high/platform.yaml", f"  - key: {key.vkey}")
-        w = SettlementSetup(chain, check, line)
+        w = SettlementSetup(chain, check)
         loans = [LoanToSettle(w, place) for place in range(2)]
         for n, guarantor in enumerate((GUARANTOR, {**GUARANTOR, "id_number": LAWYER})):
             pushed = push_guaranteed_loan(chain.api_port, n, f"JJ-{n + 1}", guarantor)
@@ -528,10 +504,8 @@ def main():
                                      for loan, plan in zip(loans[:3], plans, strict=True))
         check_on_paper(on_paper)
         check_typed_terms(on_paper)
-        line.is_upgraded = True
-        chain.has_no_alarm("court_outdated")
         with patch("time.time", return_value=simulated_unix_time()):
-            check_filing_api(online, FilingClient(line.court_port, key))
+            check_filing_api(online, FilingClient(chain.base_port + 5, key))
         first = check_request(online)
         borrower = check_replies(online, first)
         check_backing_out(online, check_new_requests(online, first, borrower), borrower)

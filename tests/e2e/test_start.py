@@ -4,6 +4,7 @@ accounts, the steps on 待办事项, and a restore with nothing but a download a
 import hashlib
 import json
 import os
+import re
 import shutil
 import signal
 import socket
@@ -11,6 +12,7 @@ import ssl
 import subprocess
 import tempfile
 import time
+from contextlib import closing
 from pathlib import Path
 
 from support.alone import (BANK, OFFICER, PASSWORD, REVIEWER, Alone, duties, hand_over_keys,
@@ -95,6 +97,37 @@ def check_first_accounts(check, bank):
     kept = bank.log.read_bytes() + b"".join(filter(None, contents(bank.folder).values()))
     check("no password is in the log or in a file", not any(
         password.encode() in kept for password in (*first.values(), *bank.one_time.values())))
+
+
+def check_customer_pages(check, bank):
+    def redirect():
+        with closing(PageClient(bank.port).connect()) as link:
+            link.request("GET", "/phone/loans/x")
+            answer = link.getresponse()
+            return answer.status, answer.getheader("Location")
+
+    def is_told():
+        return "customer_port" in run("status", "--socket", bank.socket).stdout
+
+    def restart(text):
+        bank.stop()
+        bank.config.write_text(text, "utf-8")
+        bank.start()
+
+    own = bank.port + 4
+    check("customers have a port of their own, to which the staff's redirects",
+          redirect() == (302, f"http://127.0.0.1:{own}/phone/loans/x") and not is_told()
+          and PageClient(own, "phone").call("GET", "home")[0] == 401, redirect())
+    without = re.sub(r"(?m)^customer_.*\n", "", bank.config.read_text("utf-8"))
+    restart(f"{without}customer_port: 0\n")
+    check("without it there is no /phone, and status says so",
+          redirect() == (404, None) and is_told(), redirect())
+    restart(without)
+    check("a bank that was made without one gets it at its next start", redirect()[0] == 302)
+    bank.stop()
+    with socket.create_server(("127.0.0.1", own)):
+        check_refused(check, bank.command(), "已被其他程序占用", "customer_port")
+    bank.start()
 
 
 def check_colleague(check, bank, officer, reviewer):
@@ -336,6 +369,7 @@ def main():
         check_first_start_is_refused(check, bank)
         check_interruptions(check, bank)
         check_first_accounts(check, bank)
+        check_customer_pages(check, bank)
         officer, reviewer = bank.sign_in(OFFICER), bank.sign_in(REVIEWER)
         check_colleague(check, bank, officer, reviewer)
         check_forgotten_password(check, bank)

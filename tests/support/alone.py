@@ -68,7 +68,7 @@ class Alone:
         self.folder = Path(place) / "bank"
         self.config, self.socket = self.folder / "config.yaml", self.folder / "bank.sock"
         self.terminal, self.log = Path(place) / "terminal.txt", Path(place) / "bank.log"
-        self.port = free_ports(2) + 1
+        self.port = free_ports(6) + 1  # the log's port is before it, the customers' four after
         self.process = None
         self.one_time = {}
 

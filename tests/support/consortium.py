@@ -3,6 +3,7 @@ import fcntl
 import json
 import os
 import random
+import re
 import shutil
 import signal
 import socket
@@ -91,7 +92,7 @@ def remove(folder):
 
 
 class Consortium:
-    postgres, databases, kept = None, {}, None
+    postgres, databases, kept, customer_port = None, {}, None, 0
 
     def __init__(self, suite="gm", simulator=None, kept=None):
         """With the simulator's library, each member has its keys in one of `devices`. The folder
@@ -137,7 +138,22 @@ class Consortium:
 
     def start(self, name, environment=None):
         role = "bank" if name == "bank" else "witness"
+        if name == "bank":
+            self.open_customer_pages()
         self.start_program(name, role, self.chain / name / "config.yaml", environment)
+
+    def open_customer_pages(self):
+        """A bank with pages for staff gets them for customers too, unless the test has chosen. The
+        staff's port redirects there."""
+        config, remark = self.chain / "bank/config.yaml", "  # from Consortium\n"
+        before = config.read_text("utf-8")
+        text = re.sub(f"(?m)^.*{remark}", "", before)
+        if re.search(r"(?m)^pages_port: [1-9]", text) and "\ncustomer_" not in text:
+            self.customer_port = self.customer_port or free_ports(1)
+            text = (f"customer_port: {self.customer_port}{remark}"
+                    f"customer_url: http://127.0.0.1:{self.customer_port}{remark}{text}")
+        if text != before:
+            config.write_text(text, "utf-8")
 
     def start_program(self, name, role, config, environment=None):
         with open(self.folder / f"{name}.log", "ab") as log:

@@ -1,9 +1,11 @@
 """A client of the page API. It checks every response against data/api/pages (schemas.py)."""
 import http.client
 import json
+from contextlib import closing
+from functools import cached_property
 from string import punctuation
 from typing import Any, NamedTuple
-from urllib.parse import quote
+from urllib.parse import quote, urlsplit
 
 from support import schemas
 from support.waiting import is_listening, until
@@ -30,14 +32,26 @@ def multipart_body(event: bytes, files: dict[str, tuple[str | None, bytes]]) -> 
     return form + f"--{BOUNDARY}--\r\n".encode()
 
 
+def customer_port(port: int) -> int:
+    """The port to which `port` redirects a customer, or `port` itself if it serves him."""
+    until(lambda: is_listening(port))
+    with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=ANSWER_S)) as connection:
+        connection.request("GET", "/phone")
+        return urlsplit(connection.getresponse().getheader("Location", "")).port or port
+
+
 class PageClient:
     """One user's session in the web application that `side` names. Request paths are relative to
     that application's URL prefix. Each call has its own connection, so a client survives a server
-    restart and threads can share it."""
+    restart and threads can share it. A customer may be given the staff's port."""
 
     def __init__(self, port: int, side: str = "bank") -> None:
-        self.port, self.side = port, side
+        self.given_port, self.side = port, side
         self.headers: dict[str, str] = {}
+
+    @cached_property
+    def port(self) -> int:
+        return customer_port(self.given_port) if self.side == "phone" else self.given_port
 
     def connect(self) -> http.client.HTTPConnection:
         return http.client.HTTPConnection("127.0.0.1", self.port, timeout=ANSWER_S)

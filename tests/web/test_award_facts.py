@@ -1,12 +1,10 @@
 #!/usr/bin/env python3
-"""The facts that feed the award go from a bank's records to the draft judgment: as sentences while
-the platform does not announce their elements, and as data afterwards. In Chromium, the judge then
-answers what a case leaves open. All people are invented."""
+"""The facts that feed the award go from a bank's records to the draft judgment, as data. In
+Chromium, the judge then answers what a case leaves open. All people are invented."""
 import io
 import itertools
 import json
 import re
-import urllib.request
 import zipfile
 from types import SimpleNamespace
 
@@ -31,29 +29,19 @@ FACTS = {"guarantee_limit": "80000.00", "guarantee_months": "30", "heirs": HEIR,
 
 
 class Gateway(FaultyProxy):
-    """Hides the platform's capabilities until `is_upgraded` is set. `facts` are those of the last
-    filing that had elements."""
+    """`facts` are those of the last filing that had elements."""
 
     def __init__(self, court_port):
-        self.is_upgraded, self.facts = False, None
+        self.facts = None
         super().__init__(free_ports(1), court_port)
 
     def forward_with_fault(self, asked, port):
-        if self.is_upgraded or asked.path != "/v1/policy":
-            stream, body = asked.rfile, asked.rfile.read(int(asked.headers["Content-Length"] or 0))
-            if b'"elements":{"' in body:
-                self.facts = {k: v for k, v in json.loads(body)["elements"].items() if k in FACTS}
-            asked.rfile = io.BytesIO(body)
-            super().forward_with_fault(asked, port)
-            asked.rfile = stream
-            return
-        with urllib.request.urlopen(f"http://127.0.0.1:{port}/v1/policy") as answer:
-            content = json.dumps({**json.load(answer), "capabilities": []}).encode()
-        asked.send_response(200)
-        asked.send_header("Content-Type", "application/json")
-        asked.send_header("Content-Length", str(len(content)))
-        asked.end_headers()
-        asked.wfile.write(content)
+        stream, body = asked.rfile, asked.rfile.read(int(asked.headers["Content-Length"] or 0))
+        if b'"elements":{"' in body:
+            self.facts = {k: v for k, v in json.loads(body)["elements"].items() if k in FACTS}
+        asked.rfile = io.BytesIO(body)
+        super().forward_with_fault(asked, port)
+        asked.rfile = stream
 
 
 class Bank(CaseCommands):
@@ -151,18 +139,18 @@ class Suit:
             return re.sub("<[^>]+>", "", file.read("word/document.xml").decode())
 
 
-def check_award(s, how):
+def check_award(s):
     s.sue_heir()
     s.file()
     period = next(one["guarantee"] for one in s.find_as_claimed() if "guarantee" in one)
-    check(f"{how}: the guarantee period", period["until"] == "2028-08-07", period)
+    check("the guarantee period", period["until"] == "2028-08-07", period)
     page = json.dumps(s.w.judge.ask(f"filings/ccb.sd/{s.reference}"), ensure_ascii=False)
-    check(f"{how}: the day of the notice", '"filed": "2026年2月5日"' in page, page)
+    check("the day of the notice", '"filed": "2026年2月5日"' in page, page)
     text = s.judgment()
     for words in (f"被告{HEIR}（在所得遗产实际价值范围内）", "周建在最高债权额80,000.00元范围内",
                   "一年按365日计"):
-        check(f"{how}: {words}", words in text.split("判决如下")[1], text)
-    check(f"{how}: nothing is asked", "questions" not in s.w.judge.ask(f"{s.case}/judgment"))
+        check(words, words in text.split("判决如下")[1], text)
+    check("nothing is asked", "questions" not in s.w.judge.ask(f"{s.case}/judgment"))
 
 
 def check_questions(w):
@@ -190,21 +178,12 @@ def check_questions(w):
 def main():
     with Consortium() as chain, Gateway(chain.base_port + 5) as gateway:
         w = World(chain, gateway)
-        older = Suit(w, {"guarantee.max": "80000.00"})
-        check_award(older, "from sentences")
-        check("an older platform gets no new element", gateway.facts == {}, gateway.facts)
-        gateway.facts = None
-        older.claim_more("判令被告交还借据")
-        motions.file(w.officer, w.reviewer, older.reference, "amendment")
-        check("nor in an amendment", gateway.facts == {}, gateway.facts)
-
-        gateway.is_upgraded = True
-        chain.has_no_alarm("court_outdated")
-        check_award(Suit(w, {"guarantee.max": "80000.00"}), "from data")
+        suit = Suit(w, {"guarantee.max": "80000.00"})
+        check_award(suit)
         check("the facts travel as data", gateway.facts == FACTS, gateway.facts)
         gateway.facts = None
-        older.claim_more("判令被告交还合同")
-        motions.file(w.officer, w.reviewer, older.reference, "amendment")
+        suit.claim_more("判令被告交还合同")
+        motions.file(w.officer, w.reviewer, suit.reference, "amendment")
         check("and in an amendment", gateway.facts == FACTS, gateway.facts)
         check_questions(w)
     check.finish()

@@ -8,6 +8,7 @@ servers whose clocks are set to it. With `in-force`, the judge confirms today wh
 effect. A step that was interrupted is continued. FOLDER/decided/cases gets a line for each suit:
 its outcome, the case number and the borrower's identity number."""
 import json
+import re
 import sys
 from datetime import date, timedelta
 from functools import partial
@@ -44,7 +45,8 @@ class People:
         return site
 
     def phone(self, number: str) -> Site:
-        site = Site(self.port + BANK_DESK, "/phone/api/")
+        config = (self.demo.folder / "bank/config.yaml").read_text("utf-8")
+        site = Site(int(re.findall(r"^customer_port: (\d+)", config, re.M)[0]), "/phone/api/")
         site.sign_in(id_number=number,
                      password=password_of(self.demo.program, self.demo.folder, number))
         return site

@@ -44,8 +44,8 @@ static enum gz_err append_chain_members_json_fields(const json_t *directory, str
 static enum gz_err add_capabilities_json_field(struct buf *out)
 {
     TRY(buf_add_str(out, "\"capabilities\":["));
-    for (enum court_capability c = 0; c < COURT_CAPABILITIES; c++)
-        TRY(buf_add_all(out, c == 0 ? "\"" : ",\"", court_capability_api_name(c), "\""));
+    for (size_t c = 0; c < COUNT_OF(court_capabilities); c++)
+        TRY(buf_add_all(out, c == 0 ? "\"" : ",\"", court_capabilities[c], "\""));
     return buf_add_str(out, "],");
 }
 

@@ -234,6 +234,7 @@ static enum gz_err get_status(struct control_site *s, const struct control_call 
     if (pair != NULL && json_object_set_new(answer, "pair", pair) != 0) return GZ_MEMORY;
     if (evidence_is_forwarded() && json_object_set_new(answer, "push_is_forwarded", json_true()))
         return GZ_MEMORY;
+    if (s->o.lacks_customer_port) TRY(json_put(answer, "lacks_customer_port", json_true()));
     const enum gz_err e = outage_stops_reading() ? GZ_OK : add_stored_status(s, &seen.log, answer);
     if (e != GZ_OK && !outage_explains(e)) return e;
     if (outage_is_followed() && json_object_set_new(answer, "database", outage_encode()) != 0)

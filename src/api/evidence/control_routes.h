@@ -35,6 +35,7 @@ struct control_options {
     const struct bank  *bank;
     struct destroy_site destroying;
     const char         *recognition; /* the folder of its models; "": the usual one */
+    bool                lacks_customer_port;
     void               *ctx;
     void (*recorded)(void *ctx);             /* there may be new records to publish */
     void (*imported)(void *ctx);             /* what had stopped the sending was taken over */

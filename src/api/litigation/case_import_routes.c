@@ -156,7 +156,7 @@ static enum gz_err get_template(void *, struct page_call *call, json_t **)
 {
     const struct bytes name = query_or_empty(call, "kind");
     for (const struct import_kind *const *kind = import_kinds; *kind != NULL; kind++) {
-        if (name.n > 0 && !bytes_eq(name, bytes_str((*kind)->name))) continue;
+        if (!bytes_eq(name, bytes_str((*kind)->name))) continue;
         TRY(sheet_export_template((*kind)->sheet_kinds, &call->reply->body));
         return reply_with_workbook(call->reply, (*kind)->label, "台账");
     }

@@ -15,7 +15,6 @@
 #include "app/litigation/draft/validate_suit_documents.h"
 #include "app/litigation/draft/render_suit_documents.h"
 #include "app/litigation/filing/draft_suits_in_parallel.h"
-#include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/litigation_context_pool.h"
 #include "app/litigation/suit/suit_access.h"
 #include "app/litigation/suit/suit_content_encryption.h"
@@ -82,7 +81,6 @@ enum gz_err suit_with_problems_json(const struct litigation_context *l, struct l
     TRY(json_put(answer, "findings", screening_results_json(&problems->findings)));
     json_object_set(answer, "suit", suit);
     TRY(add_loan_changes_since_draft_to_json(&problems->changes, answer));
-    if (l->has_court) TRY(add_court_capability_warnings(l->db, suit, answer));
     TRY(add_status_of_sending_records_to_court(l, s, answer));
     *out = json_incref(answer);
     return GZ_OK;

@@ -175,7 +175,7 @@ static enum gz_err decrypt_and_apply_settings_change(struct settings_shelf      
 enum gz_err settings_shelf_open(const struct bank *bank, struct db *db, json_t *file,
                                 struct settings_shelf **out)
 {
-    static const char *const lists[] = {"lpr", "branches", "texts", "matters", "bank"};
+    static const char *const lists[] = {"branches", "texts", "matters", "bank"};
 
     DEFER(settings_shelf_close) struct settings_shelf *s = calloc(1, sizeof *s);
     DEFER(setting_change_fini) struct setting_change   c = {0};

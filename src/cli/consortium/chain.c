@@ -30,7 +30,7 @@ static const char usage[] =
 struct view {
     const char *url;
     json_t     *status; /* NULL: no answer */
-    json_t     *alarms; /* NULL also of an older node */
+    json_t     *alarms; /* likewise */
 };
 
 static void views_fini(struct view (*list)[URLS_MAX])

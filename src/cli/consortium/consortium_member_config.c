@@ -123,9 +123,7 @@ enum gz_err consortium_member_open_database(const struct consortium_member_proce
         fprintf(stderr, "guzheng ledger: 没有数据库 %s：请先从备份恢复 (no database)\n", path);
         return GZ_MISSING;
     }
-    const enum gz_err e = m->process == MEMBER_BANK
-                              ? process_open_database(m->config, out, &why)
-                              : process_open_court_database(m->config, out, &why);
+    const enum gz_err e = process_open_database(m->config, out, &why);
     return process_say("ledger", "数据库无法打开 (database)", e, &why);
 }
 

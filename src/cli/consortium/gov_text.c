@@ -158,8 +158,7 @@ void gov_text_change(const json_t *state, const json_t *proposal)
     if (json_is_object(quorum)) print_quorum(quorum);
     else if (quorum != NULL)
         printf("  ! 新策略是手工编写的，请核对全文：\n%s\n", member_text(change, "policy"));
-    else if (closes) printf("  ! 本节点无法显示密钥的变动：请升级后再表决\n");
-    else if (strcmp(member_text(act, "kind"), "remove") == 0)
+    else if (!closes && strcmp(member_text(act, "kind"), "remove") == 0)
         printf("  信任策略不变：其中列有该机构的，其共签仍然有效，须另提 leave\n");
 }
 

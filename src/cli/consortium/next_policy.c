@@ -36,7 +36,6 @@ static json_t *fetch_state(struct bytes node)
     return json_parse(buf_bytes(&a.body));
 }
 
-/* NULL at a node of an older release. */
 static const json_t *policy_of(const json_t *state)
 {
     return json_object_get(state, "policy");
@@ -44,7 +43,6 @@ static const json_t *policy_of(const json_t *state)
 
 static enum gz_err read_roster(const json_t *state, struct policy_roster *out)
 {
-    if (policy_of(state) == NULL) return refuse_change("本机构的节点", "版本较旧：请先升级并重启");
     if (policy_roster_decode(json_member_bytes(policy_of(state), "text"), ROSTER_CHAIN, out) ==
         GZ_OK)
         return GZ_OK;
@@ -178,20 +176,6 @@ static enum gz_err plan_new_keys(const json_t *state, struct policy_roster *r,
     return close_version(state, r, out);
 }
 
-/* A node of an older release cannot decode a statement that changes both a member and the policy,
- * and would fall out of the chain. */
-static enum gz_err check_nodes_are_upgraded(const struct policy_roster *r)
-{
-    for (const struct roster_seat *seat = r->seats; seat < r->seats + r->n; seat++) {
-        DEFER(json_unref) json_t *state = fetch_state(seat->url);
-        if (state == NULL)
-            fprintf(stderr, "guzheng: %s 的节点无响应：请向其确认已经升级\n", seat->witness.name);
-        else if (policy_of(state) == NULL)
-            return refuse_change(seat->witness.name, "的节点版本较旧：请其先升级并重启");
-    }
-    return GZ_OK;
-}
-
 static enum gz_err read_description(const char *path, const struct policy_roster *r,
                                     json_t **description, struct roster_seat *seat,
                                     struct key *submission)
@@ -213,14 +197,9 @@ enum gz_err next_policy_plan(const json_t *state, enum member_change change, con
     struct roster_seat        seat;
     TRY(read_roster(state, &roster));
     out->kind = GOV_CLOSE_POLICY;
-    if (change == MEMBER_LEAVES) {
-        TRY(plan_leaving(state, &roster, subject, out));
-    } else {
-        TRY(read_description(subject, &roster, &description, &seat, &out->submission));
-        TRY(plan_new_keys(state, &roster, change, &seat, out));
-    }
-    const bool changes_both = out->kind != GOV_CLOSE_POLICY && out->version != 0;
-    return changes_both ? check_nodes_are_upgraded(&roster) : GZ_OK;
+    if (change == MEMBER_LEAVES) return plan_leaving(state, &roster, subject, out);
+    TRY(read_description(subject, &roster, &description, &seat, &out->submission));
+    return plan_new_keys(state, &roster, change, &seat, out);
 }
 
 /* --- From description files ------------------------------------------------------------------- */

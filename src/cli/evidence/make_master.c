@@ -102,7 +102,7 @@ static enum gz_err replace_masters(const struct options *o, struct buf *why)
         TRY(buf_add_str(why, "新的主密钥须封存给保管人：请用 --keys-to 指明目录\n"));
         return GZ_DENIED;
     }
-    TRY((is_platform ? process_open_court_database : process_open_database)(h.config, &h.db, why));
+    TRY(process_open_database(h.config, &h.db, why));
     TRY(journal_try(h.db, why));
     TRY(process_open_vaults(h.config, h.db, h.vaults, why));
     const struct master_replacing asked = {&keepers, is_platform, bytes_str(o->by), clock_now()};

@@ -215,7 +215,6 @@ static void print_restore_limit(const json_t *j)
     puts("的备份");
 }
 
-/* A bank of an earlier version says nothing of it. */
 static void print_journal(const json_t *j)
 {
     const char *loses = member_text(j, "loses"), *trouble = member_text(j, "trouble");
@@ -287,6 +286,8 @@ static unsigned print_status(const json_t *status)
            publishing_word(status));
     if (json_is_true(json_object_get(status, "push_is_forwarded")))
         puts("推送    网关转发到了不验签的 api_port：请改用签名接口 (calls_port)");
+    if (json_is_true(json_object_get(status, "lacks_customer_port")))
+        puts("客户    客户网页 (/phone) 未开放：需要的，请填写 customer_port 和 customer_url");
     print_inbox(json_object_get(status, "inbox"));
     print_comparison(json_object_get(status, "reconciliation"));
     print_journal(json_object_get(status, "journal"));

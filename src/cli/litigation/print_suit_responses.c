@@ -38,12 +38,6 @@ static void print_changes_since_draft(const json_t *response)
                json_member_str(r, "event"));
 }
 
-static void print_court_warnings(const json_t *response)
-{
-    JSON_EACH(item, json_object_get(response, "court_warnings"))
-        printf("    注意  %s\n", json_string_value(item));
-}
-
 static void warn_of_problems_sending_evidence_to_court(const json_t *suit)
 {
     const char *notice = json_member_str(suit, "delivery_notice");
@@ -64,7 +58,6 @@ static void print_suit(const json_t *suit)
     print_pre_suit_check_findings(suit);
     JSON_EACH(one, json_object_get(suit, "to_confirm"))
         printf("    批准即确认  %s\n", json_string_value(one));
-    print_court_warnings(suit);
     warn_of_problems_sending_evidence_to_court(suit);
 }
 

@@ -64,9 +64,7 @@ static enum gz_err send_test_to_all_channels(const struct config *config, size_t
         return refuse(why, GZ_MISSING,
                       "未设置消息提醒：请在配置中填写 mail_url 或 chat_url_file\n");
     TRY(write_test_message_text(&w, &text));
-    if (w.mailboxes_n > 0)
-        TRY((w.is_at_court ? process_open_court_database : process_open_database)(config, &db,
-                                                                                  why));
+    if (w.mailboxes_n > 0) TRY(process_open_database(config, &db, why));
     for (const struct account_mailbox *m = w.mailboxes; m < w.mailboxes + w.mailboxes_n; m++)
         print_send_result(m->account, send_test_mail(db, &w, m, buf_bytes(&text), why), why,
                           failure_count);

@@ -266,10 +266,6 @@ static void check_customer_website_settings(const struct config_check_context *c
     const char *setting =
         config_line(c->config, "customer_url") > 0 ? "customer_url" : "customer_port";
     if (defect != NULL) check_report_add_problemf(c, CHECK_ERROR, setting, "%s", defect);
-    else if (customer_and_staff_sites_share_https_gateway(c->config))
-        check_report_add_problemf(c, CHECK_WARNING, "pages_port",
-                                  "客户网页与工作台共用端口，能打开 /phone 的人也能尝试行员登录："
-                                  "请按 docs/ops/upgrade.md 填写 customer_port 和 customer_url");
     else check_url_is_https(c, "customer_url");
 }
 

@@ -49,7 +49,7 @@ static const char usage[] =
     "  --pages        行员打开工作台的地址，如 https://suits.bank.example；"
     "默认不开放\n"
     "  --customers    客户网页的公开地址，如 https://m.bank.example，网关由 guzheng gateway 生成；\n"
-    "                 不指定的，/phone 与工作台共用 --pages，不得向互联网开放\n"
+    "                 默认不开放\n"
     "  --calls        签名接口的地址，供已登记的接入方调用，如 https://calls.bank.example；"
     "默认不开放\n"
     "  --push         不验签的推送接口的地址，仅凭客户端证书，如 https://push.bank.example；"

@@ -64,8 +64,7 @@ static enum gz_err refuse_key_escrow_command(struct key_escrow_command_state *c,
 
 static enum gz_err open_database(struct key_escrow_command_state *c)
 {
-    return (c->is_court ? process_open_court_database : process_open_database)(c->config, &c->db,
-                                                                               &c->why);
+    return process_open_database(c->config, &c->db, &c->why);
 }
 
 /* --- Writing and reading the escrow copy of the master keys ----------------------------------- */

@@ -65,8 +65,7 @@ static enum gz_err open_encrypted_file_stores(struct original_files_move_state *
         (!pair_is_configured(o->config) || process_lacks_database(o->config)))
         return refuse_to_move_original_files(
             o, "尚无保险库 (vault_folder)：新安装无需迁移，直接启动即可");
-    TRY((o->is_court ? process_open_court_database : process_open_database)(o->config, &o->db,
-                                                                            &o->why));
+    TRY(process_open_database(o->config, &o->db, &o->why));
     return process_open_vaults(o->config, o->db, o->vaults, &o->why);
 }
 

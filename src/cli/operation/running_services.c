@@ -59,15 +59,13 @@ static void read_systemd_unit_name(struct running_service *service)
                        unit + 1);
 }
 
-/* Searches the executable for its version marker, without running it. All builds without the marker
- * are version 0.1.0. */
+/* Searches the executable for its version marker, without running it. */
 static void read_version_from_executable(const char *exe, struct build_version *out)
 {
     DEFER(buf_fini) struct buf program = {0};
-    const bool                 is_read = file_read(exe, PROGRAM_SIZE_MAX, &program) == GZ_OK;
-    *out =
-        is_read ? (struct build_version){.number = "0.1.0"} : (struct build_version){.number = "?"};
-    if (is_read) (void)version_find_in_executable(buf_bytes(&program), out);
+    *out = (struct build_version){.number = "?"};
+    if (file_read(exe, PROGRAM_SIZE_MAX, &program) == GZ_OK)
+        (void)version_find_in_executable(buf_bytes(&program), out);
 }
 
 /* Returns GZ_MISSING if the process is not a service started from the executable `exe_path`, and

@@ -26,12 +26,14 @@
 #include "host/json_ref.h"
 #include "host/stream.h"
 #include "host/worker.h"
+#include "process/bank_phone.h"
 #include "process/process.h"
 #include "process/process_store.h"
 
 #define UNIT "guzheng-bank"
 
 enum { DEFAULT_PORT = 18401, LOWEST_PORT = 1025, HIGHEST_PORT = 65530 };
+enum { CUSTOMERS_AFTER = 4 }; /* From the staff's port, as init-bank has it. */
 enum { NAME_RANDOM_BYTES = 4, READY_POLL_MS = 50, NO_MORE_POLLS_MS = 24 * 3600 * 1000 };
 
 static const char usage[] =
@@ -48,7 +50,7 @@ static const char usage[] =
     "  --pages     其他电脑打开工作台的地址，如 https://10.1.0.2；据此配置 nginx，可随时加上或更换\n"
     "  --certificate, --certificate-key  本行为该地址签发的证书和私钥 (PEM)；默认自行生成\n"
     "以下各项只用于首次启动：\n"
-    "  --port      工作台的端口，默认 18401；账本另用其前的一个端口\n"
+    "  --port      工作台的端口，默认 18401；账本另用其前的一个端口，客户网页用其后的第四个\n"
     "  --backups   存放备份的目录，须已存在，宜在另一块磁盘上；默认在本机\n"
     "  --officer, --reviewer  两个账号的使用人，记入办理记录；默认为“经办人员”“复核人员”\n"
     "  --name      本行在账本中的名称，如 xcrcb.yt，以后不能改；默认随机生成\n"
@@ -96,11 +98,16 @@ static long chosen_port(const struct start *s)
     return given == NULL ? DEFAULT_PORT : strtol(given, NULL, 10);
 }
 
-static enum gz_err check_port_is_free(struct start *s, long port, const char *remedy)
+static bool is_port_taken(long port)
 {
     DEFER(http_server_close) struct http_server *trial = NULL;
     const struct http_options o = {.address = "127.0.0.1", .port = (uint16_t)port, .threads = 1};
-    if (http_server_open(&o, &trial) != GZ_BUSY) return GZ_OK;
+    return http_server_open(&o, &trial) == GZ_BUSY;
+}
+
+static enum gz_err check_port_is_free(struct start *s, long port, const char *remedy)
+{
+    if (!is_port_taken(port)) return GZ_OK;
     return init_print_error(&s->run, "端口 %ld 已被其他程序占用：请停止该程序，或%s", port, remedy);
 }
 
@@ -213,6 +220,8 @@ static enum gz_err check_bank_is_stopped(struct start *s)
                                 "guzheng-bank），再执行本命令",
                                 s->options.folder, port);
     TRY(check_port_is_free(s, port, remedy));
+    TRY(check_port_is_free(s, config_integer(s->config, "customer_port"),
+                           "修改 config.yaml 中的 customer_port 和 customer_url"));
     return check_port_is_free(s, config_integer(s->config, "listen_port"), remedy);
 }
 
@@ -259,12 +268,20 @@ static enum gz_err open_bank_folder(struct start *s)
     return s->is_in_service ? GZ_OK : check_bank_is_stopped(s);
 }
 
+static bool is_port_configured(const struct config *c, long port)
+{
+    for (const struct config_row *row = bank_config; row < bank_config + bank_config_n; row++)
+        if (bytes_ends(bytes_str(row->name), BYTES_LIT("_port")) &&
+            config_integer(c, row->name) == port)
+            return true;
+    return false;
+}
+
 static enum gz_err open_gateway(struct start *s)
 {
     const long port = config_integer(s->config, "pages_port");
     if (s->gateway.url == NULL) return GZ_OK;
-    if (s->gateway.at.port == port ||
-        s->gateway.at.port == config_integer(s->config, "listen_port"))
+    if (is_port_configured(s->config, s->gateway.at.port))
         return init_print_error(&s->run, "端口 %u 由银行自己使用：请在 --pages 中另选端口",
                                 s->gateway.at.port);
     return pages_gateway_open(&s->run, &s->gateway, port);
@@ -276,11 +293,31 @@ static bool changes_pages_url(const struct start *s)
            strcmp(s->gateway.url, config_text(s->config, "pages_url")) != 0;
 }
 
-static enum gz_err save_pages_url(struct start *s)
+/* An operator who has written `customer_port: 0` wants no pages for customers. */
+static bool adds_customer_port(const struct start *s)
 {
-    if (config_edit_save(s->config, &(struct config_edit){"pages_url", s->gateway.url}, 1) != GZ_OK)
+    return bank_phone_lacks_port(s->config) && config_line(s->config, "customer_port") == 0 &&
+           config_line(s->config, "customer_url") == 0;
+}
+
+static enum gz_err save_settings(struct start *s, const struct config_edit *edits, size_t n)
+{
+    if (config_edit_save(s->config, edits, n) != GZ_OK)
         return init_print_error(&s->run, "无法写入 %s：请检查磁盘", s->config_path);
     return read_bank_config(s);
+}
+
+static enum gz_err save_customer_port(struct start *s)
+{
+    char number[TEXT_U64_SIZE], url[INIT_PATH_SIZE];
+    long port = config_integer(s->config, "pages_port") + CUSTOMERS_AFTER;
+    while (port < UINT16_MAX && (is_port_configured(s->config, port) ||
+                                 port == s->gateway.at.port || is_port_taken(port)))
+        port++;
+    (void)snprintf(number, sizeof number, "%ld", port);
+    (void)snprintf(url, sizeof url, "http://127.0.0.1:%ld", port);
+    const struct config_edit edits[] = {{"customer_port", number}, {"customer_url", url}};
+    return save_settings(s, edits, COUNT_OF(edits));
 }
 
 /* The accounts come after the set-up's transaction. If they are interrupted, the next start makes
@@ -288,7 +325,9 @@ static enum gz_err save_pages_url(struct start *s)
 static enum gz_err prepare_bank(struct start *s)
 {
     DEFER(buf_fini) struct buf why = {0};
-    if (changes_pages_url(s)) TRY(save_pages_url(s));
+    if (changes_pages_url(s))
+        TRY(save_settings(s, &(struct config_edit){"pages_url", s->gateway.url}, 1));
+    if (adds_customer_port(s)) TRY(save_customer_port(s));
     if (s->is_in_service) return GZ_OK;
     return process_say("start", "未能建立账号，排除原因后请再次执行本命令",
                        issue_first_accounts(s, s->first, &why), &why);
@@ -372,7 +411,8 @@ static int start_packaged_bank(struct start *s)
     if (has_gateway && install_gateway(s) != GZ_OK) return PROCESS_FAILED;
     if (!has_manager)
         return packaged_service_become_user() == GZ_OK ? run_bank_in_foreground(s) : PROCESS_FAILED;
-    const char *verb = changes_pages_url(s) ? "restart" : NULL;
+    const char *verb =
+        has_gateway && (changes_pages_url(s) || adds_customer_port(s)) ? "restart" : NULL;
     if (packaged_service_fork(prepare_bank_as_user, s) != STATUS_OK) return PROCESS_FAILED;
     return packaged_service_start(UNIT, verb) == GZ_OK ? STATUS_OK : PROCESS_FAILED;
 }

@@ -228,7 +228,7 @@ static enum gz_err create_or_reset_administrators(struct admin_setup_context o)
                     is_court ? court_config_n : bank_config_n, &config, o.why));
     if (is_court && process_lacks_database(config))
         return refuse(o.why, GZ_MISSING, "受理平台尚未生成主密钥：请先启动一次，再执行本命令");
-    TRY((is_court ? process_open_court_database : process_open_database)(config, &db, o.why));
+    TRY(process_open_database(config, &db, o.why));
     bool is_named;
     TRY(process_people_are_named(config, db, &is_named));
     if (o.login_to_reset != NULL && !is_named)

@@ -69,13 +69,11 @@ struct account_command_variant {
     const char              *usage;
     const struct config_row *rows;
     const size_t            *rows_n;
-    enum gz_err (*open)(const struct config *c, struct db **out, struct buf *why);
-    bool has_borrowers;
+    bool                     has_borrowers;
 };
-static const struct account_command_variant at_bank = {usage, bank_config, &bank_config_n,
-                                                       process_open_database, true};
+static const struct account_command_variant at_bank = {usage, bank_config, &bank_config_n, true};
 static const struct account_command_variant at_court = {court_usage, court_config, &court_config_n,
-                                                        process_open_court_database, false};
+                                                        false};
 
 struct account_options {
     const struct account_command_variant *bank_or_court;
@@ -287,7 +285,7 @@ static enum gz_err run_account_subcommand(struct account_options *o, struct buf 
     DEFER(config_free) struct config *config = NULL;
     DEFER(db_close) struct db        *db = NULL;
     TRY(config_read(o->config, o->bank_or_court->rows, *o->bank_or_court->rows_n, &config, why));
-    TRY(o->bank_or_court->open(config, &db, why));
+    TRY(process_open_database(config, &db, why));
     bool is_named;
     TRY(process_people_are_named(config, db, &is_named));
     if (is_named) TRY(deny_change_needing_second_approver(db, o, why));

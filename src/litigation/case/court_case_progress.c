@@ -336,7 +336,7 @@ struct decision_finality court_case_decision_finality(const struct court_case_pr
     if (f.stage < FINALITY_COMPUTED || case_decisions_ends_suit(c->appeal_result)) return f;
     const struct date counted = court_case_payment_deadline(c, f.effective_on);
     if (effective != NULL) f.pay_by = case_decisions_stated_deadline(&c->docket, effective);
-    /* Older versions of the court platform report the judgment's effective day as its payment
+    /* Some stored dockets give the judgment's effective day as its payment
      * deadline when they know no payment period. Replace such a deadline with the computed one. */
     if (f.pay_by.year == 0 || date_to_days(f.pay_by) <= date_to_days(f.effective_on))
         f.pay_by = counted;

@@ -330,7 +330,7 @@ static void apply_appeal_result(const struct court_case_progress *c,
     status->may_see_decision = false;
 }
 
-/* Returns the docket entry that dates the suit's withdrawal. Older court platforms record no such
+/* Returns the docket entry that dates the suit's withdrawal. Some stored dockets have no such
  * entry, so the docket's last entry is used instead. */
 static const struct docket_entry *find_suit_withdrawal_entry(const struct court_case_progress *c)
 {

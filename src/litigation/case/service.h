@@ -1,8 +1,8 @@
 /* The service (送达) of a court's paper has a paper, a party, a way and a day.
  *
  * A publication (公告) is no service until its period has ended. Until then the docket has it as a
- * DOCKET_PUBLISHED entry, which older banks pass over. The platform then adds the service under the
- * usual code, so a service's own entry never lies in the future. Pure. */
+ * DOCKET_PUBLISHED entry. The platform then adds the service under the usual code, so a service's
+ * own entry never lies in the future. Pure. */
 #pragma once
 #include "litigation/case_docket.h"
 #include "litigation/deadline/deadline_types.h"

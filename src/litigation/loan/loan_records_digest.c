@@ -37,7 +37,7 @@ static void hash_json_string(struct hasher *h, const char *prefix, struct bytes 
     hash_text(h, "\"");
 }
 
-/* A court on an older release ignores these fields, and must get the same digest. */
+/* Stored digests leave these fields out, and must still match. */
 static bool is_unknown_to_older_courts(const struct loan_entry *e, enum loan_field field)
 {
     const uint64_t of_balance =

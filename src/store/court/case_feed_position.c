@@ -59,11 +59,8 @@ enum gz_err case_feed_position_set_hold(struct db *db, enum case_feed_hold hold)
 
 enum gz_err case_feed_position_take_queue_key(struct db *db, uint64_t seq, uint64_t *key)
 {
-    uint64_t last = 0, queued = 0;
+    uint64_t last = 0;
     TRY(DB_VALUE(&last, db, "SELECT queue_key FROM case_feed_state WHERE id = 1"));
-    /* An older release, after a rollback, queues events without counting them. */
-    TRY(DB_VALUE(&queued, db, "SELECT coalesce(max(seq), 0) FROM case_event"));
-    if (queued > last) last = queued;
     *key = seq > last ? seq : last + 1;
     return DB_RUN(db, "UPDATE case_feed_state SET queue_key = ? WHERE id = 1", *key);
 }

@@ -191,7 +191,7 @@ static const char *sentence(enum gz_err e)
 {
     switch (e) {
     case GZ_CORRUPT: return "damaged, or no database of guzheng: run guzheng fsck";
-    case GZ_CONFLICT: return "written by a newer guzheng: start that one";
+    case GZ_CONFLICT: return DB_NEWER_ADVICE;
     case GZ_BUSY: return "another process holds the database: end it, then try again";
     default: return err_sentence(e);
     }

@@ -109,7 +109,7 @@ static const char *database_open_error_message(enum gz_err e)
 {
     switch (e) {
     case GZ_CORRUPT: return "库中是另一种进程的表，或已损坏：银行和法院平台须分别使用不同的库";
-    case GZ_CONFLICT: return "库已由更新的 guzheng 升级，本版本无法再使用：请启动新版本";
+    case GZ_CONFLICT: return DB_NEWER_ADVICE;
     case GZ_BUSY:
         return "主库的提交未获确认：请检查同步备库（或 pg_receivewal）是否在运行，"
                "以及是否有其他进程长时间占用数据库";

@@ -5,13 +5,15 @@
 #include "store/db/pg_schema.h"
 #include "store/db/schema_step.h"
 #include "store/db/sql_functions.h"
+#include "store/db/sql_query_helpers.h"
 
 static const char create_migration[] = "CREATE TABLE IF NOT EXISTS migration ("
                                        " version INTEGER PRIMARY KEY CHECK (version > 0),"
                                        " applied_ms INTEGER NOT NULL"
                                        ") STRICT;";
 
-/* Of each step behind the early ones: how many steps a program has to know to go on after it. */
+/* The steps that no program has served yet, and how many steps the program before them knows.
+ * Releases up to 0.2.3517 read it too: they refuse a later step that has no row here. */
 static const char create_fit[] = "CREATE TABLE IF NOT EXISTS migration_fit ("
                                  " version INTEGER PRIMARY KEY, oldest INTEGER NOT NULL) STRICT;";
 
@@ -45,27 +47,44 @@ enum gz_err migration_version(struct db *db, uint64_t *version)
     return read_number(db, last, version);
 }
 
-static enum gz_err has_fits(struct db *db, uint64_t *out)
+static bool has_format_table(const struct db *db, uint64_t version)
 {
-    static const char in_file[] = "SELECT count(*) FROM sqlite_schema WHERE name = 'migration_fit'";
-    *out = 1; /* a server has only seen programs that note them */
-    return db_is_on_server(db) ? GZ_OK : read_number(db, in_file, out);
+    for (size_t i = 0; i < version && i < migration_newest(db); i++)
+        if (db->schema->steps[i] == schema_stored_format) return true;
+    return false;
 }
 
 enum gz_err migration_check(struct db *db)
 {
-    static const char sql[] =
-        "SELECT count(*) FROM migration_fit WHERE version > ?1 AND oldest <= ?1";
-    DEFER(statement_end) struct statement q = {0};
-    uint64_t                              version = 0, fits = 0;
+    const uint64_t own = migration_newest(db);
+    uint64_t       version = 0, format = 0, unserved = 0;
     TRY(migration_version(db, &version));
-    if (version <= migration_newest(db)) return version == 0 ? GZ_CORRUPT : GZ_OK;
-    TRY(has_fits(db, &fits));
-    if (!fits) return GZ_CONFLICT;
-    TRY(statement_read(db, sql, &q));
-    bind_u64(&q, migration_newest(db));
-    TRY(statement_row(&q));
-    return column_u64(&q, 0) == version - migration_newest(db) ? GZ_OK : GZ_CONFLICT;
+    if (version == 0) return GZ_CORRUPT;
+    if (has_format_table(db, version))
+        TRY(read_number(db, "SELECT format FROM stored_format", &format));
+    if (format > db->schema->format) return GZ_CONFLICT;
+    if (version <= own) return GZ_OK;
+    TRY(DB_VALUE(&unserved, db,
+                 "SELECT count(*) FROM migration_fit WHERE version > ?1 AND oldest = ?1", own));
+    return unserved == version - own ? GZ_OK : GZ_CONFLICT;
+}
+
+static enum gz_err write_mark(struct db *db)
+{
+    TRY(DB_RUN(db, "UPDATE stored_format SET format = ?1 WHERE format < ?1", db->schema->format));
+    return DB_RUN(db, "DELETE FROM migration_fit WHERE version <= ?", migration_newest(db));
+}
+
+enum gz_err migration_mark_served(struct db *db)
+{
+    static const char unmarked[] = "SELECT 1 FROM stored_format WHERE format < ? OR EXISTS"
+                                   " (SELECT 1 FROM migration_fit WHERE version <= ?)";
+    bool              is_unmarked = false;
+    TRY(DB_HAS_ROW(&is_unmarked, db, unmarked, db->schema->format, migration_newest(db)));
+    if (!is_unmarked) return GZ_OK;
+    DB_BEGIN(db);
+    TRY(write_mark(db));
+    return db_commit(db);
 }
 
 static enum gz_err run_script(struct db *db, const char *sql)
@@ -74,16 +93,15 @@ static enum gz_err run_script(struct db *db, const char *sql)
     return db_error(db, sqlite3_exec(db->c, sql, NULL, NULL, NULL));
 }
 
+/* A second attempt at an upgrade still leads back to the program before the first. */
 static enum gz_err note_fit(struct db *db, uint64_t version)
 {
-    DEFER(statement_end) struct statement q = {0};
-    uint64_t                              oldest = 0;
-    TRY(schema_step_check(db->schema, version, &oldest));
+    uint64_t oldest = 0;
+    TRY(schema_step_check(db->schema->steps[version - 1]));
     TRY(run_script(db, create_fit));
-    TRY(statement_write(db, "INSERT INTO migration_fit (version, oldest) VALUES (?, ?)", &q));
-    bind_u64(&q, version);
-    bind_u64(&q, oldest);
-    return statement_run(&q, NULL);
+    TRY(read_number(db, "SELECT coalesce(min(oldest), 0) FROM migration_fit", &oldest));
+    return DB_RUN(db, "INSERT INTO migration_fit (version, oldest) VALUES (?, ?)", version,
+                  oldest != 0 ? oldest : version - 1);
 }
 
 static enum gz_err run_step(struct db *db, uint64_t version)
@@ -111,11 +129,13 @@ static enum gz_err run_steps(struct db *db)
     uint64_t                      version = 0;
     TRY(db_begin(open));
     TRY(migration_version(db, &version)); /* another process may have been first */
-    if (version == 0) {
+    const bool is_new = version == 0;
+    if (is_new) {
         TRY(run_script(db, db->schema->set_application_id));
         TRY(run_script(db, create_migration));
     }
     while (version < migration_newest(db)) TRY(run_step(db, ++version));
+    if (is_new && has_format_table(db, version)) TRY(write_mark(db));
     return db_commit(open);
 }
 

@@ -128,8 +128,8 @@ static enum gz_err run_and_read_lease_state(struct pg_lease *lease, const char *
     return GZ_OK;
 }
 
-/* Creates the lease's tables if they are missing. A database trigger records the takeovers, so that
- * takeovers by a machine with an earlier release are recorded too. */
+/* Creates the lease's tables if they are missing. A trigger records each takeover, whichever
+ * version makes it. */
 enum gz_err pg_lease_create_tables(struct pg_lease *lease)
 {
     static const char sql[] =
@@ -210,11 +210,9 @@ static enum gz_err query_lease_takeover(struct pg_lease *lease, const char *sql,
 {
     enum { AT = 1, FAILED, SUCCESSOR, UNPLANNED };
     DEFER(pg_result_free) PGresult *r = NULL;
-    const enum gz_err               e = run_lease_statement(lease, sql, number, &r);
-    /* The table of takeovers is missing if only earlier releases have used the database. */
-    if (e != GZ_MISSING) TRY(e);
+    TRY(run_lease_statement(lease, sql, number, &r));
     *out = (struct lease_takeover){0};
-    if (e == GZ_MISSING || PQntuples(r) == 0) return GZ_OK;
+    if (PQntuples(r) == 0) return GZ_OK;
     out->epoch = pg_result_first_int64(r);
     out->at_ms = strtoll(PQgetvalue(r, 0, AT), NULL, 10);
     out->unplanned_count = strtoll(PQgetvalue(r, 0, UNPLANNED), NULL, 10);

@@ -17,10 +17,12 @@ struct schema {
     uint64_t           application_id;
     size_t             steps_n;
     const char *const *steps;
-    /* How many of the first migration steps run only on SQLite and are exempt from the backward
-     * compatibility rules. This number never changes. */
+    /* How many of the first migration steps run only on SQLite, and may do more than add. This
+     * number never changes. */
     size_t             early_n;
+    uint64_t           format; /* STORED_FORMAT of schema.c, or 0 for the identity database. */
 };
+extern const char          schema_stored_format[]; /* The step that makes the table for `format`. */
 extern const struct schema schema_bank, schema_court, schema_identity;
 /* These migration steps are only for the courts' database, and are defined in
  * schema_court_filings.c. */
@@ -60,7 +62,7 @@ extern const char schema_demand_answers[], schema_upgrade_mark[], schema_news_ma
 extern const char schema_exports[], schema_case_numbers[];
 extern const char schema_waivers[], schema_case_imports[], schema_suit_versions[];
 extern const char schema_import_parts[], schema_sheet_presences[], schema_histories_before_70[];
-extern const char schema_written_balances[];
+extern const char schema_written_balances[], schema_robots[];
 extern const char schema_customer_phone[], schema_kept_files[], schema_ledger_customers[];
 extern const char schema_edited_customers[];
 /* The bank's migration step for letters to debtors (schema_debtor_letters.c). */

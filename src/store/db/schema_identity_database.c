@@ -41,5 +41,8 @@ static const char *const identity_steps[] = {identity_1, identity_2};
 static_assert(DB_IDENTITY_APPLICATION_ID == 1197099332, "the same number twice");
 
 const struct schema schema_identity = {"PRAGMA application_id = 1197099332",
-                                       DB_IDENTITY_APPLICATION_ID, COUNT_OF(identity_steps),
-                                       identity_steps, 2};
+                                       DB_IDENTITY_APPLICATION_ID,
+                                       COUNT_OF(identity_steps),
+                                       identity_steps,
+                                       2,
+                                       0};

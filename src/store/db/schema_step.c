@@ -47,35 +47,9 @@ static bool is_additive_statement(struct bytes migration_sql, struct bytes sql)
            (is_trigger && !sql_has_phrase(sql, "RAISE"));
 }
 
-/* Returns the number of the earlier migration step that declared obsolete (`-- outdates NAME`) the
- * table, column, index or trigger that sql drops. Returns 0 if there is none. */
-static uint64_t find_migration_that_deprecated_object(const struct schema *schema, uint64_t version,
-                                                      struct bytes drop_sql)
+enum gz_err schema_step_check(const char *step)
 {
-    char       line[PHRASE_SIZE];
-    const bool is_whole = sql_take_phrase(&drop_sql, "DROP") && sql_next_token(&drop_sql).n > 0;
-    if (!is_whole && !sql_take_phrase(&drop_sql, "ALTER TABLE")) return 0;
-    const struct bytes name = sql_next_token(&drop_sql);
-    if (!is_whole && !sql_take_phrase(&drop_sql, "DROP COLUMN")) return 0;
-    const struct bytes column = sql_next_token(&drop_sql);
-    (void)snprintf(line, sizeof line, "-- outdates %.*s%s%.*s\n", PRINTED(name),
-                   is_whole ? "" : ".", PRINTED(column));
-    while (--version > schema->early_n)
-        if (strstr(schema->steps[version - 1], line) != NULL) return version;
-    return 0;
-}
-
-enum gz_err schema_step_check(const struct schema *schema, uint64_t version, uint64_t *oldest)
-{
-    assert(version > schema->early_n && version <= schema->steps_n);
-    const struct bytes step = bytes_str(schema->steps[version - 1]);
-    uint64_t           needed = schema->early_n;
-    for (struct bytes rest = step, sql; sql_take_statement(&rest, &sql);) {
-        if (is_additive_statement(step, sql)) continue;
-        const uint64_t outdating = find_migration_that_deprecated_object(schema, version, sql);
-        if (outdating == 0) return GZ_MALFORMED;
-        if (outdating > needed) needed = outdating;
-    }
-    *oldest = needed;
+    for (struct bytes rest = bytes_str(step), sql; sql_take_statement(&rest, &sql);)
+        if (!is_additive_statement(bytes_str(step), sql)) return GZ_MALFORMED;
     return GZ_OK;
 }

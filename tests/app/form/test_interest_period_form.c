@@ -208,25 +208,6 @@ static void a_rate_has_a_surcharge_and_a_ceiling(void **)
     }
 }
 
-static void only_what_the_first_type_cannot_say_has_the_second(void **)
-{
-    static const char *const cases[][2] = {
-        {PARTS ROWS("本金 合同 320000 5.4%\\n本金 2026-04-01 合同 5.4%\\n利息 合同 930 LPR"),
-         OPERATIVE_TYPE},
-        {PARTS ",'runs':'不再计息'", OPERATIVE_TYPE},
-        {PARTS ROWS("本金 合同 合同 3.6%\\n本金 2026-04-01 合同 5.4%"), OPERATIVE_PERIODS_TYPE},
-        {PARTS ROWS("本金 2026-04-01 合同 5.4%"), OPERATIVE_PERIODS_TYPE},
-        {PARTS ROWS("本金 合同 合同 3.6%上浮50%"), OPERATIVE_PERIODS_TYPE},
-        {PARTS BY_CONTRACT, OPERATIVE_PERIODS_TYPE},
-        {DAYS(10) ROWS(OVERDUE "5.4%"), OPERATIVE_PERIODS_TYPE}};
-    for (size_t i = 0; i < COUNT_OF(cases); i++) {
-        DEFER(typed_order_fini) struct typed_order o = {0};
-        assert_true(type_order(cases[i][0], &o));
-        DEFER(json_unref) json_t *file = operative_part_to_json(&o.part);
-        assert_string_equal(json_member_str(file, "type"), cases[i][1]);
-    }
-}
-
 static void what_cannot_be_calculated_is_asked(void **)
 {
     static const char *const cases[][2] = {
@@ -283,7 +264,6 @@ int main(void)
         cmocka_unit_test(every_pattern_gives_its_debt),
         cmocka_unit_test(principal_that_the_claim_counted_as_repaid_bears_interest_until_then),
         cmocka_unit_test(a_rate_has_a_surcharge_and_a_ceiling),
-        cmocka_unit_test(only_what_the_first_type_cannot_say_has_the_second),
         cmocka_unit_test(what_cannot_be_calculated_is_asked),
         cmocka_unit_test(the_penalty_rate_begins_when_the_principal_is_due),
     };

@@ -80,7 +80,9 @@ static void a_part_comes_back_from_its_file_and_its_form(void **)
         read.pdf_hash = p.pdf_hash;
         read.is_compared = true;
         DEFER(json_unref) json_t *again = operative_part_to_json(&read);
-        if (!json_equal(again, file)) fail_msg("%s", json_dumps(again, 0));
+        DEFER(json_unref) json_t *first = operative_part_to_json(&p);
+        assert_string_equal(json_member_str(first, "type"), "guzheng/operative/v4");
+        if (!json_equal(again, first)) fail_msg("%s", json_dumps(again, 0));
     }
 }
 

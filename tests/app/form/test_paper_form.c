@@ -193,7 +193,6 @@ static void both_sides_have_the_same_defaults(void **)
     open_form(&court, WHOLE, court_fees);
     assert_confirmed(&court, "{'fee_to_bank':'400','reason.fee_to_bank':'公告费'}", 1);
     DEFER(json_unref) json_t *file = operative_part_to_json(&court.part);
-    assert_string_equal(json_member_str(file, "type"), OPERATIVE_PERIODS_TYPE);
     assert_ok(operative_part_from_json(file, &court.pool, &sent));
     assert_int_equal(operative_part_debt_terms(&sent, (struct judged_sums){0}, 20804, &court.pool)
                          .awarded[OWED_COURT_FEE],

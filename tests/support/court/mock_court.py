@@ -19,7 +19,9 @@ from urllib.parse import parse_qs, urlsplit
 
 CHINA = timezone(timedelta(hours=8))
 NAME = "court.test"
-POLICY = {"version": 1, "capabilities": ["day_fields"], "courts": [],
+POLICY = {"version": 1, "courts": [],
+          "capabilities": ["day_fields", "responses", "settlement_plans", "small_files",
+                           "award_elements", "due_by_complaint", "books"],
           "limits": {"batch_lines": 3, "batch_bytes": 1 << 24, "chunk_bytes": 1 << 16,
                      "parallel_requests": 6}}
 FAULTS = {"drop_request", "drop_answer", "busy", "unavailable", "defects", "wrong_receipt"}

@@ -1,6 +1,5 @@
-"""Two signed releases of this build: the current one, and a later one whose migration drops an
-index from the bank's database. The later one is the same program, relinked with more schema
-steps."""
+"""Two signed releases of this build: the current one, and a later one that adds a column to the
+bank's database. The later one is the same program, relinked with another schema.c."""
 import json
 import os
 import re
@@ -12,8 +11,7 @@ from pathlib import Path
 from support.consortium import ROOT
 
 KEY = "Guzheng Test Releases"
-ADDING = "-- outdates robot_visit_at\nALTER TABLE record ADD COLUMN later INTEGER DEFAULT 7"
-DROPPING = "DROP INDEX robot_visit_at"
+ADDING = "ALTER TABLE record ADD COLUMN later INTEGER DEFAULT 7"
 
 
 def command_output(*command, **options):
@@ -21,12 +19,16 @@ def command_output(*command, **options):
                           **options).stdout.strip()
 
 
-def link_with_extra_migrations(build, work, migrations):
+def link_later_program(build, work, change):
+    """`change` is "step" for one more step of the bank, or "format" for a higher STORED_FORMAT."""
     source = ROOT / "src/store/db/schema.c"
-    more = "".join(f", {json.dumps(step)}" for step in migrations)
-    text, found = re.subn(r"(bank_steps\[\] = \{[^}]*?),?\s*\}", lambda m: m[1] + more + "}",
-                          source.read_text())
+    pattern, ending = {"step": (r"(bank_steps\[\] = \{[^}]*?),?\s*\}", f', "{ADDING}"}}'),
+                       "format": (r"(STORED_FORMAT = \d+)", " + 1")}[change]
+    text, found = re.subn(pattern, lambda m: m[1] + ending, source.read_text())
     assert found == 1
+    work /= f"with-{change}"
+    work.mkdir()
+    (work / "data").symlink_to(build / "data")  # for the fonts
     (work / "schema.c").write_text(text)
     rule = next(r for r in json.loads((build / "compile_commands.json").read_text())
                 if (build / r["file"]).resolve() == source)
@@ -57,7 +59,7 @@ class SignedReleases:
         later = self.later = f"{series}.{'9' * len(count)}"
         tree = work / "later"
         command_output("dpkg-deb", "--raw-extract", self.package, tree)
-        program = link_with_extra_migrations(build, work, [ADDING, DROPPING]).read_bytes()
+        program = link_later_program(build, work, "step").read_bytes()
         (tree / "usr/bin/guzheng").write_bytes(
             program.replace(f"guzheng {version} ".encode(), f"guzheng {later} ".encode()))
         control = tree / "DEBIAN/control"

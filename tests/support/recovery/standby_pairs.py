@@ -25,7 +25,7 @@ def must_run_guzheng(*arguments):
 
 class PairMachine:
     def __init__(self, role, folder, port):
-        self.role, self.folder, self.process = role, folder, None
+        self.role, self.folder, self.process, self.program = role, folder, None, PROGRAM
         self.config, self.socket = folder / "config.yaml", folder / f"{role}.sock"
         self.log_path, self.log_start = folder.parent.with_suffix(".log"), 0
         self.api_port, self.pages_port = port, port + 1
@@ -49,7 +49,7 @@ class PairMachine:
         with open(self.log_path, "ab") as log:
             self.log_start = log.tell()
             self.process = subprocess.Popen(
-                [PROGRAM, self.role, "--config", self.config],
+                [self.program, self.role, "--config", self.config],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                 env=os.environ | (environment or {}))
         return self.wait_for_log_text("standing by")

@@ -31,16 +31,10 @@ def book_row(contract, borrower, note, rate, principal, interest, penalty, **cel
 
 
 class ImportedSuits(Life):
-    """The bank files through `gateway`, if one is given."""
-
-    def __init__(self, chain, today, gateway=None):
+    def __init__(self, chain, today):
         self.chain, self.world, self.court_port = chain, YearSimulation(chain, []), free_ports(1)
         bank, platform = self.world.bank, self.world.high / "platform.yaml"
         append_lines(platform, f"pages_port: {self.court_port}")
-        if gateway:
-            url = "court_url: http://127.0.0.1"
-            bank.write_text(bank.read_text().replace(f"{url}:{chain.base_port + 5}",
-                                                     f"{url}:{gateway.port}"))
         self.loans, self.people = [], []
         self.go_to(today)
         self.officer, self.reviewer = (StaffClient(self.world.port, bank, role, role)

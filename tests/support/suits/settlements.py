@@ -20,14 +20,16 @@ PARTY_PAGE = "https://court.example/party"
 
 
 class SettlementSetup:
-    def __init__(self, chain, check, line):
+    def __init__(self, chain, check, line=None):
+        """The bank reaches the platform through `line`, if one is given."""
         self.chain, self.check, self.line = chain, check, line
         self.courts, self.desk, self.office = CourtServices(chain, 0), CaseCommands(chain), Office(
             chain, check)
         self.office.operators()
-        config = self.office.config.read_text("utf-8")
-        self.office.config.write_text(
-            config.replace(f":{line.court_port}\n", f":{line.port}\n"), "utf-8")
+        if line:
+            config = self.office.config.read_text("utf-8")
+            self.office.config.write_text(
+                config.replace(f":{line.court_port}\n", f":{line.port}\n"), "utf-8")
         self.platform, self.court_port = self.courts.place / "platform.yaml", free_ports(2)
         append_lines(self.platform, f"pages_port: {self.court_port}",
                      f"party_port: {self.court_port + 1}", f"party_url: {PARTY_PAGE}")

@@ -153,7 +153,7 @@ const complainAcrossReloads = async (phone, cutOff) => {
   await words.fill('现金没有入账')
   assert.match(await stored(), /现金/)
   const another = { id_number: story.guarantor, password: story.password }
-  await phone.request.post(`${BANK}/phone/api/session`, { data: another })
+  await phone.request.post(new URL('/phone/api/session', phone.url()).href, { data: another })
   await phone.reload()
   await words.waitFor()
   await phone.waitForFunction(() => !JSON.stringify(sessionStorage).includes('现金'))

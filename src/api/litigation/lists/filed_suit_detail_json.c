@@ -272,8 +272,9 @@ static bool may_enter_withdrawal_by_hand(const struct suit_status *s, const stru
 static const char *advice_for_current_suit_stage(const struct suit_status *s)
 {
     if (s->progress.is_on_hold) return "已暂缓提交，原因消除后自动提交。";
-    static const enum filing_staff_task tasks[] = {FILING_TASK_ROBOT, FILING_TASK_GATEWAY,
-                                                   FILING_TASK_STUCK, FILING_TASK_UNKNOWN_STATE};
+    static const enum filing_staff_task tasks[] = {FILING_TASK_ROBOT, FILING_TASK_COURT_OUTDATED,
+                                                   FILING_TASK_GATEWAY, FILING_TASK_STUCK,
+                                                   FILING_TASK_UNKNOWN_STATE};
     for (size_t i = 0; i < COUNT_OF(tasks); i++)
         if ((s->open_tasks & FILING_TASK_BIT_OF(tasks[i])) != 0)
             return filing_staff_task_message(tasks[i]);

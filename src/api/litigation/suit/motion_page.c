@@ -9,7 +9,6 @@
 #include "api/litigation/suit/motion_json.h"
 #include "api/page_form_upload.h"
 #include "app/audit_note.h"
-#include "app/litigation/filing/court_api_capabilities.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/litigation/loan_turn.h"
 #include "base/refusal.h"
@@ -144,7 +143,6 @@ static enum gz_err get_motion(void *ctx, struct page_call *call, json_t **answer
     TRY(begin_request_and_load_suit(ctx, call, &c));
     TRY(load_motion_by_reference(&c, call->path_values[1]));
     TRY(motion_json(&c.action_context, &c.loan_snapshot, answer));
-    if (c.l->has_court) TRY(add_court_capability_warnings(c.l->db, NULL, *answer));
     json_t *sheets = json_object_get(c.action_context.motion.text, "papers");
     return json_object_set(*answer, "sheets", sheets) == 0 ? GZ_OK : GZ_CORRUPT;
 }

@@ -122,6 +122,5 @@ enum gz_err appeal_docket_entry_add_details(const struct decoded_suit *c,
         TRY(json_put(fields, "when", when));
         entry->when = json_string_value(when);
     }
-    const char *result = docket_outcome_label(e.result);
-    return strstr(e.text, result) != NULL ? GZ_OK : prefix_entry_text(result, entry, fields);
+    return GZ_OK;
 }

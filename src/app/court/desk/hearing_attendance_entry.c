@@ -34,18 +34,6 @@ static bool is_attendance_already_entered(const struct docket *d, const struct d
                                             strcmp(known->service_method, e->service_method) == 0));
 }
 
-/* Spells out the attendance as the entry's text, which a bank can show even if its software does
- * not know the result code. */
-static json_t *attendance_text(const struct court_case_progress *c, const struct docket_entry *e)
-{
-    const char *label = docket_outcome_label(e->result), *gap = e->text[0] != 0 ? "；" : "";
-    if (e->result == RESULT_PRESENT) return json_sprintf("%s%s%s", label, gap, e->text);
-    return json_sprintf("%s（传票于%s%s送达）%s%s%s", label, date_in_chinese(e->received_on).text,
-                        service_method_label(service_method_from_text(e->service_method)),
-                        c->roles[e->party - 1] == CASE_PLAINTIFF ? "，可能按撤诉处理" : "", gap,
-                        e->text);
-}
-
 enum gz_err hearing_attendance_validate_and_fill(const struct court_case_progress *c,
                                                  struct docket_entry_draft *entry, json_t *fields,
                                                  struct buf *why)
@@ -66,8 +54,6 @@ enum gz_err hearing_attendance_validate_and_fill(const struct court_case_progres
     }
     if (is_attendance_already_entered(&c->docket, &e))
         return refuse(why, GZ_CONFLICT, "该出庭情况已登记");
-    TRY(json_put(fields, "text", attendance_text(c, &e)));
-    entry->text = json_member_str(fields, "text");
     return GZ_OK;
 }
 

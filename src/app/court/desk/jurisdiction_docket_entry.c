@@ -165,10 +165,9 @@ enum gz_err jurisdiction_entry_validate_and_fill(const struct decoded_suit *c,
     const bool ends_hearing =
         e.result == RESULT_TRANSFERRED &&
         docket_count_entries(&c->status.progress.docket, DOCKET_BIT(HEARING)) > 0;
-    json_t *text =
-        json_sprintf("%s%s%s%s%s", docket_outcome_label(e.result), json_member_str(fields, "court"),
-                     ends_hearing ? "，原定开庭不再进行" : "", e.text[0] != 0 ? "；" : "", e.text);
-    TRY(json_put(fields, "text", text));
+    if (!ends_hearing) return GZ_OK;
+    TRY(json_put(fields, "text",
+                 json_sprintf("原定开庭不再进行%s%s", e.text[0] != 0 ? "；" : "", e.text)));
     entry->text = json_member_str(fields, "text");
     return GZ_OK;
 }

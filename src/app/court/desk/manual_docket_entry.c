@@ -427,10 +427,6 @@ static enum gz_err validate_and_add_manual_entry(struct manual_entry_context *e)
     e->entry.extra_fields = e->entry_fields;
     e->result = docket_outcome_from_name(json_member_str(e->entry_fields, "result"));
     e->entry.when = json_member_str(e->entry_fields, "when");
-    /* Give a docket entry on a party's domicile a readable text, for bank software that does not
-     * know this kind of entry. */
-    if (manual_entry_has_code(e, "domicile") && e->entry.text == NULL)
-        e->entry.text = docket_outcome_label(e->result);
     TRY(jurisdiction_entry_validate_and_fill(&e->decoded, &e->entry, e->entry_fields, e->why));
     recognise_correcting_ruling(e);
     if (manual_entry_has_code(e, "appeal_decision") || manual_entry_has_code(e, "appeal_withdrawn"))

@@ -30,12 +30,10 @@ static enum gz_err set_entry_day(struct docket_entry_draft *entry, json_t *field
     return json_put(fields, "when", when);
 }
 
-/* An older bank shows only the text of an entry whose code it does not know. */
 static enum gz_err defer_service(struct docket_entry_draft *entry, json_t *fields)
 {
     TRY(json_put(fields, "service", json_string(entry->code)));
     entry->code = docket_code_name(DOCKET_PUBLISHED);
-    if (entry->text == NULL) entry->text = docket_code_label(DOCKET_PUBLISHED);
     return GZ_OK;
 }
 

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -181,14 +180,8 @@ static enum gz_err add_payee_elements(struct branch_repayment_account a, json_t 
 enum gz_err filing_json_fit_elements(const struct litigation_context *l, const struct loan_facts *f,
                                      json_t *elements)
 {
-    bool is_taken;
     TRY(add_payee_elements(suit_settings_repayment_account(l->settings, f), elements));
-    TRY(court_api_has_capability(l->db, COURT_CAN_TAKE_AWARD_ELEMENTS, &is_taken));
-    if (!is_taken || json_object_size(elements) > ELEMENTS_MAX) remove_award_elements(elements);
-    TRY(court_api_has_capability(l->db, COURT_CAN_READ_DUE_BY_COMPLAINT, &is_taken));
-    if (is_taken) return GZ_OK;
-    (void)json_object_del(elements, award_elements_name(AWARD_ELEMENT_DUE_BY_COMPLAINT));
-    (void)json_object_del(elements, award_elements_name(AWARD_ELEMENT_SERVICE_DAY));
+    if (json_object_size(elements) > ELEMENTS_MAX) remove_award_elements(elements);
     return GZ_OK;
 }
 

@@ -16,8 +16,7 @@ enum { FILING_LINE_MAX = 256 * 1024 };
  * filing's JSON. GZ_MALFORMED: the suit is too incomplete to generate its documents. */
 enum gz_err filing_add_suit_fields(struct parsed_suit *s, json_t *filing);
 /* Adds where the defendants of the loan `f` should pay, and removes the elements of
- * award_elements.h if the platform would not take them. Call it on any elements that are to be
- * sent. */
+ * award_elements.h if there would be too many. Call it on any elements that are to be sent. */
 enum gz_err filing_json_fit_elements(const struct litigation_context *l, const struct loan_facts *f,
                                      json_t *elements);
 /* Converts one field of a filing template (data/forms/filing.txt or site.txt) to the JSON value

@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 
-#include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/filing/upload_filing_files.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -38,9 +37,24 @@ struct court_limits court_get_request_limits(const struct court_sync_state *f)
         .batch = lower_of_court_and_bank_limit(limits, "batch_bytes", BATCH),
         .piece = lower_of_court_and_bank_limit(limits, "chunk_bytes", UPLOAD_PIECE_MAX),
         .uploads = parallel < 2 ? 1 : (size_t)parallel / 2,
-        .uploads_per_second = rate - rate / 10,
-        .takes_small_files = court_capabilities_have(court_api_capabilities_decode(rules),
-                                                     COURT_CAN_TAKE_SMALL_FILES)};
+        .uploads_per_second = rate - rate / 10};
+}
+
+static bool lists_capability(const json_t *rules, const char *name)
+{
+    JSON_EACH(listed, json_object_get(rules, "capabilities"))
+        if (bytes_eq(json_string_bytes(listed), bytes_str(name))) return true;
+    return false;
+}
+
+struct lacking_capabilities court_lacking_capabilities(const struct court_sync_state *f)
+{
+    DEFER(json_unref) json_t   *rules = court_filing_rules_decode(f);
+    struct lacking_capabilities lacking = {0};
+    for (size_t i = 0; rules != NULL && i < COUNT_OF(court_capabilities); i++)
+        if (!lists_capability(rules, court_capabilities[i]))
+            lacking.names[lacking.n++] = court_capabilities[i];
+    return lacking;
 }
 
 enum gz_err court_find_code_by_name(const struct court_sync_state *f, struct bytes name,

@@ -158,14 +158,12 @@ static enum gz_err read_court_filing_rules(struct db *db, json_t **out)
     return GZ_OK;
 }
 
-/* Adds the bank's answers to the court's requests as the supplement's field "replies", if the court
- * accepts that field; an older platform refuses unknown fields. Every court also gets the answers
- * in the supplement's cover letter (补正说明). */
+/* Adds the bank's answers to the court's requests as the supplement's field "replies". The cover
+ * letter (补正说明) has them too. */
 static enum gz_err add_bank_replies_to_supplement(struct existing_filings *existing,
                                                   json_t                  *supplement)
 {
     DEFER(change_requests_fini) struct draft_change_requests d = {0};
-    if (!existing->main_filing->status.supplement.takes_replies) return GZ_OK;
     TRY(change_requests_read_with_answers(existing->l, existing->suit.row->matter_id,
                                           &existing->suit, &d));
     if (json_array_size(d.replies) == 0 || d.replies_differ_from_draft) return GZ_OK;

@@ -34,7 +34,6 @@ app_sources += files(
   'known_case.c',
   'payment_instructions.c',
   'calculate_payment_due.c',
-  'court_api_capabilities.c',
   'poll_filing_statuses.c',
   'task_to_answer_defendant_documents.c',
   'review_suit_draft.c',

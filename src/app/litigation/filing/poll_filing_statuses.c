@@ -7,9 +7,9 @@
 #include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/filing/filings_known_only_to_court.h"
 #include "app/litigation/filing/resubmit_filings_lost_by_court.h"
-#include "app/litigation/filing/court_api_capabilities.h"
 #include "app/record/notice_lost_time.h"
 #include "base/text.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -68,10 +68,11 @@ enum gz_err court_rules_fetch_if_stale(struct filing_sender *s, json_int_t newes
         free(text);
         TRY(e);
         TRY(store_court_sync_state(s->db, &feed));
-        const bool is_outdated =
-            alarm_on_missing_court_capabilities(court_api_capabilities_decode(a.body));
+        const struct lacking_capabilities lacking = court_lacking_capabilities(&feed);
+        alarm_raise_only_for_subjects(ALARM_COURT_OUTDATED, lacking.names, lacking.n);
+        s->is_court_outdated = lacking.n > 0;
         s->next_rules_fetch_ms =
-            clock_monotonic_ms() + (is_outdated ? OUTDATED_RULES_MS : RULES_MS);
+            clock_monotonic_ms() + (s->is_court_outdated ? OUTDATED_RULES_MS : RULES_MS);
     }
     s->limits = court_get_request_limits(&feed);
     return GZ_OK;

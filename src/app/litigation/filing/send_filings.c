@@ -24,7 +24,7 @@ enum {
     PAUSE_FIRST_MS = 5 * 1000,
     PAUSE_MAX_MS = 30 * 1000,
     PAUSE_REFUSED_MS = 60 * 1000,
-    GATEWAY_AGAIN_S = 30,
+    POSTPONED_S = 30,
     GATHER_MS = 5 * 1000, /* the longest that a filing waits for other filings to fill a batch */
 };
 
@@ -142,23 +142,39 @@ static enum gz_err clear_filing(const struct filing_sender *s, const struct fili
     return clearance.hold == SUIT_HOLD_NONE ? GZ_OK : GZ_BUSY;
 }
 
-/* Postpones a filing after a gateway refused its request as too large. The documents are not at
- * fault, so the filing is retried automatically, and staff get a task. */
-static enum gz_err postpone_filing_too_large_for_gateway(struct db *db, int64_t id)
+/* Postpones a filing that the court's side cannot take. The documents are not at fault, so the
+ * filing is retried automatically, and staff get the task. */
+static enum gz_err postpone_filing(struct db *db, int64_t id, enum filing_staff_task task)
 {
     DEFER(filing_fini) struct filing f = {0};
     const struct time                now = clock_now();
-    const struct filing_todo         todo = {
-        .filing_id = id, .task = FILING_TASK_GATEWAY, .raised_ms = now.s * 1000};
+    const struct filing_todo todo = {.filing_id = id, .task = task, .raised_ms = now.s * 1000};
     DB_BEGIN(db);
     TRY(filing_get_by_id(db, id, &f));
     if (f.context.state == FILING_FILED || f.context.state == FILING_DROPPED) return GZ_OK;
-    log_line(LOG_WARNING, "filing", "a gateway refuses so large a request status=413 reference=%s",
-             f.reference);
-    if (f.context.state == FILING_READY) f.due_s = now.s + GATEWAY_AGAIN_S;
+    if (task == FILING_TASK_GATEWAY)
+        log_line(LOG_WARNING, "filing",
+                 "a gateway refuses so large a request status=413 reference=%s", f.reference);
+    if (f.context.state == FILING_READY) f.due_s = now.s + POSTPONED_S;
     TRY(filing_update(db, &f));
     TRY(filing_todo_put(db, &todo));
     return db_commit(db);
+}
+
+/* GZ_BUSY: the platform is outdated. Once it is not, the task ends even if the gate holds the
+ * filing. */
+static enum gz_err wait_for_platform(const struct filing_sender *s, int64_t id)
+{
+    bool has_waited;
+    if (s->is_court_outdated) {
+        TRY(postpone_filing(s->db, id, FILING_TASK_COURT_OUTDATED));
+        return GZ_BUSY;
+    }
+    TRY(any_filing_has_todo_task(s->db, FILING_TASK_COURT_OUTDATED, &has_waited));
+    if (!has_waited) return GZ_OK;
+    DB_BEGIN(s->db);
+    const enum gz_err e = filing_todo_mark_done(s->db, id, FILING_TASK_COURT_OUTDATED);
+    return e == GZ_OK || e == GZ_MISSING ? db_commit(s->db) : e;
 }
 
 /* Uploads a filing's files and appends its JSON to the batch. GZ_BUSY: the court cannot take the
@@ -170,6 +186,7 @@ static enum gz_err upload_files_and_add_to_batch(struct filing_sender *s, const 
     struct batched_filing        line = {f->id, f->line, b->json_lines.n, 0, false, 0};
     const struct filing_uploader uploader = {s->bank, s->db, &s->client, s->limits,
                                              &s->upload_pacer};
+    TRY(wait_for_platform(s, f->id));
     TRY(clear_filing(s, f, &line.checked_record_seq));
     TRY(upload_filing_files(&uploader, f, &answer, &line.are_files_uploaded));
     if (line.are_files_uploaded)
@@ -177,7 +194,7 @@ static enum gz_err upload_files_and_add_to_batch(struct filing_sender *s, const 
                                                  &answer, &line.are_files_uploaded));
     if (answer.status != 0 || !line.are_files_uploaded) filing_sender_update_backoff(s, &answer);
     if (court_gateway_rejects_size(&answer)) {
-        TRY(postpone_filing_too_large_for_gateway(s->db, f->id));
+        TRY(postpone_filing(s->db, f->id, FILING_TASK_GATEWAY));
         return GZ_BUSY;
     }
     /* If the court refuses a file for good, send the filing anyway: the response then names the
@@ -293,7 +310,7 @@ static enum gz_err apply_court_results_to_batch(struct filing_sender            
                                              a->retry_after_s));
         else
             TRY(filing_apply_event_and_commit(s->db, l->id, filing_event_of_court_answer(a), NULL));
-        if (court_gateway_rejects_size(a)) TRY(postpone_filing_too_large_for_gateway(s->db, l->id));
+        if (court_gateway_rejects_size(a)) TRY(postpone_filing(s->db, l->id, FILING_TASK_GATEWAY));
     }
     return GZ_OK;
 }

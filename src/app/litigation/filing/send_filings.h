@@ -19,6 +19,8 @@ struct filing_sender {
     struct litigation_pool *litigation_pool;
     struct court_client     client;
     struct court_limits     limits;
+    /* The platform lacks a capability (court_api_capabilities.h), so queued filings wait. */
+    bool                    is_court_outdated;
     struct request_pacer    upload_pacer;
     /* When to fetch the court's filing rules again (clock_monotonic_ms) */
     int64_t                 next_rules_fetch_ms;

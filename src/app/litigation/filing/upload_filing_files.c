@@ -195,7 +195,7 @@ enum gz_err upload_filing_files(const struct filing_uploader *uploader, const st
             .uploader = uploader, .pacer_lock = PTHREAD_MUTEX_INITIALIZER};
         TRY(read_next_upload_batch(f, since_ms, &g));
         if (g.n == 0) return GZ_OK;
-        if (uploader->limits.takes_small_files) TRY(upload_small_files_together(&g));
+        TRY(upload_small_files_together(&g));
         TRY(upload_file_batch_in_parallel(&g, answer));
         TRY(mark_files_uploaded(uploader->db, &g, now_ms));
         *is_complete = !g.is_stopped;

@@ -38,7 +38,7 @@ static const char *find_operative_part_mismatch(const struct suit_as_filed      
 {
     const struct docket *docket = &on_file->status.progress.docket;
     const bool           is_agreed = decision.result == RESULT_MEDIATION;
-    /* Older platforms tie an upheld judgment's part to the appeal court's paper. */
+    /* Some stored dockets tie an upheld judgment's part to the appeal court's paper. */
     const char          *newest =
         docket_entry_file_hash(docket_find_entry_with_decision_pdf(on_file->status.stored, docket));
     if (!case_number_is_same(p->case_number, on_file->status.case_number) &&

@@ -112,7 +112,7 @@ static bool may_lack_any_day(const struct loan_history *h, const char *suit)
     return suit_reference_is_imported(suit) || (suit_reference_is_entered(suit) && has_part);
 }
 
-/* A released platform reports the day of effect as the last day if it knows no other. */
+/* A stored docket may give the day of effect as the last day, for want of another. */
 static bool is_last_day_stated(const struct loan_history *h, const char *suit)
 {
     const struct loan_event *effect = LAST(ON(EFFECTIVE));

@@ -1,4 +1,3 @@
 #include "app/litigation/import/import_kind.h"
 
-/* Released clients know only the first. */
 const struct import_kind *const import_kinds[] = {&case_import_kind, &loan_import_kind, NULL};

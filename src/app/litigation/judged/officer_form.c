@@ -78,7 +78,7 @@ enum gz_err officer_form_add_paper_names(const struct decided_suit_context *s, c
     return pool_check_for_failed_allocation(&pool);
 }
 
-/* An older platform passes on any file. GZ_MALFORMED: the form's note says what is wrong. */
+/* The court may have sent any file. GZ_MALFORMED: the form's note says what is wrong. */
 static enum gz_err check_court_pdf(struct officer_form *f, struct decision_paper *paper)
 {
     DEFER(wiped_buf_fini) struct buf why = {0}, note = {0};

@@ -6,7 +6,6 @@
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/litigation/filing/filings_known_only_to_court.h"
-#include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/motion/motion_state_transition.h"
 #include "app/litigation/suit/suit_as_filed.h"
 #include "app/loan/verify_evidence.h"
@@ -53,7 +52,7 @@ static enum gz_err find_motion_filing_destination(const struct motion_action_con
     if (e != GZ_MISSING) return e == GZ_OK ? choose_robot_filing_if_supported(w, out) : e;
     TRY(court_sync_state_get(w->l->db, &feed));
     DEFER(json_unref) json_t *rules = court_filing_rules_decode(&feed);
-    if (w->l->has_court && court_api_accepts_filing_kind(rules, w->motion.row.kind))
+    if (w->l->has_court && court_accepts_filing_kind(rules, w->motion.row.kind))
         out->route = MOTION_BY_API;
     return GZ_OK;
 }

@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 
-#include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/motion/kinds/corrected_defendants.h"
@@ -302,12 +301,6 @@ enum gz_err motion_add_data_to_package(const struct litigation_context *l,
                                        const json_t *motion_json, struct filing_package *p)
 {
     DEFER(json_unref) json_t *line = json_deep_copy(json_object_get(motion_json, "line"));
-    bool                      takes_plans = true;
-    if (json_object_get(line, REQUESTED_PLAN_MEMBER) != NULL)
-        TRY(court_api_has_capability(l->db, COURT_CAN_TAKE_PLANS, &takes_plans));
-    /* Older versions of the courts' API reject the field that holds the repayment plan. Omitting it
-     * loses nothing, because the motion's document states the same terms. */
-    if (!takes_plans) json_object_del(line, REQUESTED_PLAN_MEMBER);
     json_object_del(line, "evidence");
     if (json_object_update(p->filing, line) != 0) return GZ_MEMORY;
     return filing_package_add_evidence(l, json_path_get(motion_json, "line/evidence"), p);

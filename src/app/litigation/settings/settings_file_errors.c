@@ -25,7 +25,7 @@ struct allowed_settings_fields {
     const char *allowed_suit_fields; /* which of the suit object's fields are allowed; NULL: all */
 };
 static const struct allowed_settings_fields of_file = {
-    .settings_only = {"branches", "texts", "matters", "bank", "lpr"}};
+    .settings_only = {"branches", "texts", "matters", "bank"}};
 static const struct allowed_settings_fields of_rows[] = {
     {{"lender", "sub_branch", "terms", "account"}, &suit_group, "form court mediation plaintiff"},
     {{"template_id", "template_version", "terms"}, &suit_group, "contract"},

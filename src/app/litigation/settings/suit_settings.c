@@ -18,9 +18,6 @@
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan/loan_claim.h"
 #include "litigation/suit_field_schema.h"
-#include "litigation/reference_data.h"
-
-enum { LPR_PPM_MAX = 100000 }; /* A loan prime rate (LPR) above 10 % is taken for a typing error. */
 
 /* --- reading the settings file ---------------------------------------------------------------- */
 
@@ -91,44 +88,9 @@ static enum gz_err check_interest_rules(const char *path, const json_t *settings
     return e;
 }
 
-static bool decode_loan_prime_rate_ppm(const json_t *row, const char *member, int32_t *ppm)
-{
-    return input_prime_rate_decode(json_member_bytes(row, member), ppm) && *ppm > 0 &&
-           *ppm <= LPR_PPM_MAX;
-}
-
-bool suit_settings_decode_loan_prime_rate(const json_t *row, struct prime_rate_announcement *out)
-{
-    return date_decode(json_member_bytes(row, "on"), &out->from) == GZ_OK &&
-           decode_loan_prime_rate_ppm(row, "one_year", &out->one_year) &&
-           decode_loan_prime_rate_ppm(row, "five_years", &out->five_years);
-}
-
-/* Checks that the loan prime rates (LPR) in the settings are valid, in date order, and not dated in
- * the future. A future date would make estimated interest look final. */
-static enum gz_err check_loan_prime_rates(const char *path, const json_t *settings, struct buf *why)
-{
-    const int64_t                  today = date_to_days(date_in_beijing(clock_now()));
-    int64_t                        before = 0;
-    struct prime_rate_announcement quote;
-    const json_t                  *row;
-    size_t                         i;
-    json_array_foreach(json_object_get(settings, "lpr"), i, row) {
-        const int64_t day =
-            suit_settings_decode_loan_prime_rate(row, &quote) ? date_to_days(quote.from) : 0;
-        if (day <= before || day > today)
-            return refusef(why, GZ_MALFORMED,
-                           "%s: lpr 第 %zu 项不能使用：on 是公布日，须按先后排列且不晚于今日；"
-                           "one_year 和 five_years 是加引号的百分数，不超过 10\n",
-                           path, i + 1);
-        before = day;
-    }
-    return GZ_OK;
-}
-
 enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)
 {
-    static const char *const  lists[] = {"branches", "texts", "matters", "lpr", "bank"};
+    static const char *const  lists[] = {"branches", "texts", "matters", "bank"};
     DEFER(json_unref) json_t *settings = NULL;
     TRY(handwritten_json_read_file(path, SUIT_SETTINGS_MAX, &settings, why));
     for (size_t i = 0; i < COUNT_OF(lists); i++) {
@@ -140,11 +102,15 @@ enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)
     /* Whitespace is trimmed, except in the contract templates ("texts"), whose clauses must stay
      * exactly as they were signed. */
     for (size_t i = 0; i < COUNT_OF(lists); i++)
-        if (strcmp(lists[i], "texts") != 0 && strcmp(lists[i], "lpr") != 0 &&
+        if (strcmp(lists[i], "texts") != 0 &&
             trim_nested_json_strings(json_object_get(settings, lists[i])) != 0)
             return GZ_MEMORY;
     TRY(check_interest_rules(path, settings, why));
-    TRY(check_loan_prime_rates(path, settings, why));
+    if (json_object_get(settings, "lpr") != NULL)
+        return refusef(
+            why, GZ_MALFORMED,
+            "%s: lpr: 此处不能填写 LPR：请用 guzheng reference load 导入各期报价，再删去该列表\n",
+            path);
     *out = json_incref(settings);
     return GZ_OK;
 }

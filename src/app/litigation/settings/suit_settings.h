@@ -12,11 +12,7 @@ enum { SUIT_SETTINGS_MAX = 16 * 1024 * 1024 };
 
 /* Reads and validates the settings file for suits. GZ_MISSING: there is no such file. GZ_MALFORMED:
  * *why says what is wrong, and where. */
-enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why);
-struct prime_rate_announcement;
-/* Decodes one entry of the settings' list of loan prime rates (LPR). Returns false if the entry
- * lacks a date or a plausible rate. */
-bool suit_settings_decode_loan_prime_rate(const json_t *row, struct prime_rate_announcement *out);
+enum gz_err           suit_settings_read(const char *path, json_t **out, struct buf *why);
 /* Returns the settings of the loan's lender and sub-branch (complaint form, court, mediation,
  * plaintiff), or NULL. */
 json_t               *suit_settings_for_branch(const json_t *settings, const struct loan_facts *f);

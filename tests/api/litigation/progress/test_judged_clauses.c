@@ -225,19 +225,20 @@ static void a_rate_is_taken_as_the_paper_writes_it(void **state)
     assert_debt(&d, "owed/daily", "75.00");
 }
 
-/* The rates in the settings are invented. With 100,000 yuan, 3.6 % a year is 10.00 a day. */
-static void the_settings_extend_the_table_of_the_lpr(void **state)
+/* The later rates are invented. With 100,000 yuan, 3.6 % a year is 10.00 a day. */
+static void later_quotes_end_the_estimate_of_the_lpr(void **state)
 {
     DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2080-03-20", DOCKET(JUDGED));
     take_step(&d, enter_judgment, "{'runs':'按另定的年利率','periods':'本金 合同 合同 LPR'}");
     assert_debt(&d, "is_estimate", "true");
     assert_letter_says(&d, "元（估算，以人民法院核定为准）。");
-    static const struct prime_rate_announcement quotes[] = {{{2025, 1, 20}, 90000, 90000},
-                                                            {{2080, 1, 22}, 36000, 90000},
-                                                            {{2080, 2, 20}, 72000, 90000}};
-    static struct reference_data                extended;
+    static struct reference_data extended;
     extended = *reference_data_built_in();
-    reference_data_extend_lpr(&extended, quotes, COUNT_OF(quotes));
+    extended.quotes[extended.quotes_n++] =
+        (struct prime_rate_announcement){{2080, 1, 22}, 36000, 90000};
+    extended.quotes[extended.quotes_n++] =
+        (struct prime_rate_announcement){{2080, 2, 20}, 72000, 90000};
+    extended.last_lpr_day = (struct date){2080, 3, 19};
     reference_data_install(&extended);
     assert_debt(&d, "is_estimate", "");
     assert_debt(&d, "owed/daily", "20.00");
@@ -248,7 +249,7 @@ static void the_settings_extend_the_table_of_the_lpr(void **state)
     assert_int_equal(later - d.debt.owed.interest, 10 * 1000 + 29 * 2000);
     d.today = "2080-03-21"; /* the rate of 20 March is not known */
     assert_debt(&d, "is_estimate", "true");
-    d.today = "2025-06-02"; /* the program's own table goes first */
+    d.today = "2025-06-02";
     assert_debt(&d, "owed/daily", "8.33");
     reference_data_install(reference_data_built_in());
 }
@@ -392,7 +393,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(papers_tell_calculated_interest_from_awarded),
         INSTALLED_TEST(the_claim_supplies_what_the_paper_leaves_to_the_contract),
         INSTALLED_TEST(a_rate_is_taken_as_the_paper_writes_it),
-        INSTALLED_TEST(the_settings_extend_the_table_of_the_lpr),
+        INSTALLED_TEST(later_quotes_end_the_estimate_of_the_lpr),
         INSTALLED_TEST(a_part_of_the_released_version_keeps_its_sums),
         INSTALLED_TEST(nothing_is_requested_against_a_dead_guarantor),
         INSTALLED_TEST(a_suit_from_the_counter_adds_its_costs),

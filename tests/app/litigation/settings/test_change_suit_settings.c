@@ -101,16 +101,6 @@ static void a_change_holds_for_what_it_names_also_after_a_start(void **state)
     assert_string_equal(json_member_str(settings_last_change(d.l.settings), "by"), "冯志强");
 }
 
-static void the_files_lpr_quotes_are_in_force_in_every_version(void **state)
-{
-    DEFER(desk_fini) struct desk d = {0};
-    d.file = json_of("{'lpr':[{'on':'2080-01-22','one_year':'3.6','five_years':'9'}]}");
-    open_desk(&d, *state);
-    assert_true(json_equal(json_object_get(d.l.settings, "lpr"), json_object_get(d.file, "lpr")));
-    assert_ok(save_form(&d, "二支行", "court", "{" COURT("二法院") "}"));
-    assert_true(json_equal(json_object_get(d.l.settings, "lpr"), json_object_get(d.file, "lpr")));
-}
-
 static void wrong_values_are_told_together_and_nothing_is_kept(void **state)
 {
     DEFER(desk_fini) struct desk d = {0};
@@ -295,7 +285,6 @@ int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_change_holds_for_what_it_names_also_after_a_start),
-        INSTALLED_TEST(the_files_lpr_quotes_are_in_force_in_every_version),
         INSTALLED_TEST(wrong_values_are_told_together_and_nothing_is_kept),
         INSTALLED_TEST(nobody_overwrites_what_he_has_not_seen),
         cmocka_unit_test(the_house_of_the_loans_changes_whatever_the_file_says),

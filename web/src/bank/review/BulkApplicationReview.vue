@@ -12,7 +12,7 @@ import { describeAmountTotal } from '../suits/rows'
 import ActionButtons from '../ui/ActionButtons.vue'
 import PageHeader from '../ui/PageHeader.vue'
 import type { PageAction } from '../ui/types'
-import { awaitsBulkReview, obstacleToBulkApproval, warningsOf } from './applications'
+import { awaitsBulkReview, obstacleToBulkApproval } from './applications'
 
 /** Shows the waiting applications for enforcement in one table, and approves the ticked ones. */
 interface Row {
@@ -49,7 +49,7 @@ const NAMED_MAX = 3
 const warnings = computed(() => {
   const cases = new Map<string, Row[]>()
   for (const row of rows)
-    for (const words of warningsOf(row.motion)) cases.set(words, [...(cases.get(words) ?? []), row])
+    for (const words of new Set(row.motion.notices)) cases.set(words, [...(cases.get(words) ?? []), row])
   return [...cases]
     .sort(([, a], [, b]) => b.length - a.length)
     .map(([words, rows], i) => ({ words, rows, number: i + 1, isCommon: rows.length > NAMED_MAX }))
@@ -61,7 +61,7 @@ const warningsIn = (row: Row, areCommon: boolean) =>
   warnings.value.filter(({ rows, isCommon }) => isCommon === areCommon && rows.includes(row))
 const confirmed = ref<string[]>([])
 const unconfirmedOf = ({ motion }: Row) =>
-  warningsOf(motion).filter((words) => !confirmed.value.includes(words))
+  motion.notices.filter((words) => !confirmed.value.includes(words))
 const ready = computed(() => ticked.value.filter((row) => !unconfirmedOf(row).length))
 
 const approval = computed((): PageAction => {

@@ -7,7 +7,6 @@ import { compareWithBookedPrincipal } from '../suit/balance-comparison'
 import type { ScreeningResult } from '../suit/types'
 import { DECLARE_DUE } from '../suits/rows'
 import type { ApiSchemas } from '../menu-counts'
-import CourtPlatformWarnings from './CourtPlatformWarnings.vue'
 import type { DraftChangeSummary } from './draft-changes'
 
 /**
@@ -42,7 +41,6 @@ const doubtful = computed(() => evidence.value.filter((item) => !item.is_intact)
       {{ title }}<template v-if="notices.length">，{{ notices.length }} 项提醒待确认</template>
       <span v-if="marks" class="note">{{ marks }}</span>
     </h2>
-    <CourtPlatformWarnings :warnings="review.page.court_warnings" />
     <p v-if="review.page.delivery_notice" class="note">
       <b>提交全部记录</b>：{{ review.page.delivery_notice }}
     </p>

@@ -10,7 +10,6 @@ import MotionFiguresAndWarnings from '../motions/MotionFiguresAndWarnings.vue'
 import { performMotionAction, motionDocumentUrl, type Motion } from '../motions/motions'
 import ActionButtons from '../ui/ActionButtons.vue'
 import type { PageAction, Values } from '../ui/types'
-import CourtPlatformWarnings from './CourtPlatformWarnings.vue'
 
 /** Shows one motion to its reviewer. Approval is possible only after its documents have loaded. */
 const props = defineProps<{ motion: Motion }>()
@@ -69,7 +68,6 @@ useKeyboardShortcuts({
         {{ previousReviewComment.by }}上次的修改意见：{{ previousReviewComment.says }}
       </p>
       <MotionFiguresAndWarnings :motion="loadedMotion ?? motion" />
-      <CourtPlatformWarnings :warnings="loadedMotion?.court_warnings" />
       <ActionButtons ref="acts" :acts="refusals" :about="motion.reference" :run="runMotionAction">
         <template v-if="approval">
           <el-button type="primary" :disabled="!loadedMotion" @click="approveMotion">{{

@@ -11,7 +11,3 @@ export const awaitsBulkReview = (motion: Motion): boolean =>
 export const obstacleToBulkApproval = (motion: Motion): string | undefined =>
   motion.outdated ??
   (motion.story.some(({ code }) => code === 'returned') ? '曾被退回：请逐件复核' : undefined)
-
-export const warningsOf = (motion: Motion): string[] => [
-  ...new Set([...motion.notices, ...(motion.court_warnings ?? [])]),
-]

@@ -7,7 +7,6 @@
 #include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/litigation/filing/document_seal_status.h"
-#include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "app/litigation/motion/stored_motion.h"
 #include "app/litigation/suit/suit_as_filed.h"
@@ -178,7 +177,7 @@ static enum gz_err set_response_form_instructions(struct motion_builder       *d
             json_array_size(d->kind_data) == PAPERS_MAX
                 ? "每份意见至多 20 项，其余的请在提交后另行起草。"
                 : "",
-            court_api_accepts_filing_kind(rules, plaintiff_response_kind_code(kind))
+            court_accepts_filing_kind(rules, plaintiff_response_kind_code(kind))
                 ? "提交后，法官和提交材料的被告可以查阅；材料已发送其他被告的，其他被告也可查阅。"
                 : "该法院不在线接收此类意见：批准后请打印盖章，到法院窗口提交。"));
     return GZ_OK;

@@ -6,7 +6,6 @@
 #include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/draft/generated_exhibit.h"
 #include "app/litigation/draft/record_printout.h"
-#include "app/litigation/filing/court_api_capabilities.h"
 #include "app/litigation/history/filed_claim.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
@@ -145,7 +144,6 @@ static enum gz_err add_settlement_terms_fields(struct motion_builder            
 static enum gz_err build_settlement_form(struct motion_builder *d)
 {
     DEFER(settlement_motion_data_fini) struct settlement_motion_data x = {0};
-    bool                                                             takes_plans;
     TRY(motion_check_suit_not_ended(d));
     if (motion_has_court_decided_suit(d))
         return refuse(d->why, GZ_CONFLICT, "法院已作出裁判或调解书，不能再申请调解");
@@ -154,11 +152,7 @@ static enum gz_err build_settlement_form(struct motion_builder *d)
         return refuse(d->why, GZ_CONFLICT, "没有履行中的和解方案：请先在“和解”中达成方案");
     if (motion_latest_suit_event(d, ON(ACCEPTED)) == NULL)
         return refuse(d->why, GZ_CONFLICT, "法院尚未立案：请在立案后申请，或撤回起诉");
-    TRY(court_api_has_capability(d->context->l->db, COURT_CAN_TAKE_PLANS, &takes_plans));
     const bool waits = d->file.is_motion_pending[MOTION_SETTLEMENT];
-    if (waits && !takes_plans)
-        return refuse(d->why, GZ_CONFLICT,
-                      "调解申请已提交：请等待法院办理；方案有变的，请告知法院");
     TRY(read_settlement_motion_data(d->context, &x));
     motion_watch_fact_for_changes(d, "和解方案",
                                   money_cmp(x.adjusted_plan.sum, x.settlement.agreed.sum) == 0
