@@ -138,8 +138,7 @@ static void titles_and_totals_are_no_data(void **)
 #define TEXT(t)        "<c t='inlineStr'><is><t>" t "</t></is></c>"
 #define HEAD "<row r='2'>" TEXT("编号") TEXT("号") TEXT("名") TEXT("额") TEXT("时") "</row>"
 
-#define TWO_SHEETS                                                                                 \
-    "format  多张工作表在列名行下有内容：请将每张另存为一个文件，无需提交的请删去或隐藏"
+#define TWO_SHEETS "format  多张工作表在列名行下有内容：请将每张另存为一个文件，无需提交的请删去"
 
 static void expect_sheets(const char *mapping, const char *const *parts, const char *want)
 {
