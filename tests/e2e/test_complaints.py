@@ -182,6 +182,39 @@ def check_paid_once(bank, phone):
     bank.take("chief", again, "approve")
 
 
+def check_loss_is_told(bank, phone):
+    complaint = begin(phone, "grievances")
+    says = next(act["says"] for act in phone.ask(complaint)["acts"] if act["key"] == "add")
+    check("the phone's form for more facts speaks to the customer",
+          "消保岗" not in says and "重新计算" in says, says)
+    bank.take("chief", complaint, "assign")
+    for outcome, loss in ("rejected", "是"), ("not_taken", "是"), ("upheld", "否"):
+        bank.refuses(f"an answer names no sum without a claim: {outcome}, {loss}", "客户有损失",
+                     "protection", complaint, "answer", outcome=outcome, loss=loss, amount="500")
+    bank.send("protection", complaint, "answer")
+    phone.ask(f"{complaint}/events", {"act": "appeal", "reason": "不服"})
+    bank.refuses("nor does a decision that keeps it", "变更", "reviewer", complaint, "decide",
+                 loss="是", amount="500")
+    bank.send("reviewer", complaint, "decide")
+
+
+def check_reduction_is_told(bank, phone):
+    claim = begin(phone, "compensations", loss="800")
+    bank.take("protection", claim, "find", loss="0", reason="初步意见")
+    bank.take("chief", claim, "return")
+    bank.take("protection", claim, "find", loss="700", own="25", reason="客户把验证码告诉了他人")
+    check("the customer reads no unapproved finding", "验证码" not in str(phone.ask(claim)))
+    check("the head knows who reads his words",
+          "客户将看到" in field(bank["chief"], claim, "approve", "reason").get("hint", ""))
+    bank.take("chief", claim, "approve", reason="同意")
+    rows = facts(phone, claim)
+    check("the phone leads from the claim to the award, with the ground",
+          [rows.get(name) for name in ("申请金额", "银行查实的损失", "您自己承担", "认定依据")]
+          == ["800.00 元", "700.00 元", "银行认为您有 25% 的责任，扣除 175.00 元",
+              "客户把验证码告诉了他人"] and rows["补偿金额"].startswith("525.00"), rows)
+    bank.take("treasurer", claim, "pay", voucher="FK-525")
+
+
 def finish_reports(bank, incident):
     bank.take("operator", incident, "recover")
     while rule := next((one for one in bank["chief"].ask(incident)["acts"]
@@ -210,6 +243,23 @@ def check_leak(bank, phone):
               facts(bank["chief"], leak).get("未告知理由") == reason.get("untold_reason"))
 
 
+def check_grown_leak(bank):
+    for growth in {"leaked": "400", "leaked_sensitive": "400"}, {"leaked_credit": "1"}:
+        leak = begin(bank["operator"], "incidents", leaked="3")
+        bank.take("chief", leak, "warn")
+        bank.take("chief", leak, "update", leaked="3", minutes_down="5")
+        check("news about no further data needs no new warning",
+              "须告知" not in facts(bank["chief"], leak))
+        bank.take("chief", leak, "update", **growth)
+        check(f"a leak that grew asks for a new one: {growth}",
+              "再次告知" in facts(bank["chief"], leak).get("须告知", ""))
+        finish_reports(bank, leak)
+        bank.refuses("and does not close on the old one", "(untold_reason)", "chief", leak,
+                     "close", cause="误发")
+        bank.take("chief", leak, "warn")
+        bank.take("chief", leak, "close", cause="误发")
+
+
 def check_authorisations(phone):
     path = f"loans/{phone.loan['id']}/consents"
     governs = {one["key"]: one["governs"] for one in phone.ask(path)["authorisations"]}
@@ -217,6 +267,10 @@ def check_authorisations(phone):
           governs["personal_credit"].endswith("：个人征信查询。")
           and "没有哪项功能" in governs["business"]
           and "身份核验（合同履行期间的除外）" in governs["sensitive_info"], governs)
+    stops = {key: phone.ask(path, {"act": "foresee", "agreement": key})["effects"][0]["says"]
+             for key in governs}
+    check("each withdrawal says what the bank may no longer do",
+          all("不能再凭这项授权" in says for says in stops.values()), stops)
     effects = str(phone.ask(path, {"act": "foresee", "agreement": "sensitive_info"}))
     check("a withdrawal says that a suit still reads the card",
           "图像识别" in effects and "仍会识别" in effects and "不能再识别" not in effects, effects)
@@ -296,7 +350,10 @@ def main():
         check_entered_by_staff(bank, second, first)
         check_paid_once(bank, third)
         check_leak(bank, first)
+        check_loss_is_told(bank, first)
+        check_reduction_is_told(bank, first)
         check_authorisations(first)
+        check_grown_leak(bank)
         check_late_work(bank, second)
         check_restarted_waits(bank, bank.open_phone(first.number))
     check.finish()

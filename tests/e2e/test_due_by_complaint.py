@@ -294,7 +294,12 @@ def main():
         check("a suit that ends before service has made nothing due",
               withdrawn.owed()["total"] == unserved and UNKNOWN not in withdrawn.owed()["says"]
               and withdrawn.guarantee_starts() == ["2026-09-08"], withdrawn.owed())
+        before = life.phone.ask(f"settlements/{online.id}")
         serve_online(life, online, twin, unserved)
+        after = life.phone.ask(f"settlements/{online.id}")
+        check("the phone's plan names the principal as not yet due, until the service",
+              [one.get("principal_not_due") for one in (before, after)] == ["100000.00", None],
+              (before, after))
         ask_borrower(life, portal, online)
         serve_at_counter(counter, twin, unserved)
         sue_again(life, mixed)

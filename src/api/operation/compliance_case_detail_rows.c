@@ -109,6 +109,29 @@ static enum gz_err add_linked_complaint(void *rows, const struct compliance_case
     return GZ_OK;
 }
 
+/* Tells the customer how the approved finding leads from his claim to the award. */
+static enum gz_err add_finding_rows(const struct case_detail_rows_builder *s)
+{
+    const struct compliance_case *f = s->procedure_case;
+    size_t                        i = json_array_size(f->events) - 1;
+    while (i > 0 && compliance_case_event_at(f, i).kind != COMPENSATION_FIND) i--;
+    const struct procedure_event finding = compliance_case_event_at(f, i);
+    const json_t                *event = json_array_get(f->events, i);
+    TRY(append_yuan_amount(finding.fen, s->text));
+    TRY(append_detail_row(s, "银行查实的损失", ""));
+    const int64_t own_fen = finding.fen - f->state_machine.compensation.amount_fen;
+    if (own_fen > 0) {
+        TRY(buf_addf(s->text, "银行认为您有 %lld%% 的责任，扣除 ",
+                     (long long)finding.whole_number));
+        TRY(append_yuan_amount(own_fen, s->text));
+    }
+    TRY(append_detail_row(s, "您自己承担", ""));
+    return append_detail_row(s, "认定依据",
+                             json_member_bool(event, FINDING_IS_FOR_CUSTOMER)
+                                 ? json_member_str(event, "reason")
+                                 : "请拨打客服电话询问");
+}
+
 static enum gz_err add_compensation_detail_rows(const struct case_detail_rows_builder *s)
 {
     const struct compensation_claim *c = &s->procedure_case->state_machine.compensation;
@@ -127,6 +150,7 @@ static enum gz_err add_compensation_detail_rows(const struct case_detail_rows_bu
     if (c->approver.n == 0 &&
         (s->is_for_customer || s->procedure_case->state_machine.state != COMPENSATION_FOUND))
         return GZ_OK;
+    if (s->is_for_customer) TRY(add_finding_rows(s));
     TRY(append_yuan_amount(c->amount_fen, s->text));
     TRY(append_detail_row(s, "补偿金额", s->is_for_customer ? "。如不同意，可以投诉" : ""));
     return add_payee_rows(s);
@@ -137,8 +161,11 @@ static enum gz_err add_warning_rows(const struct case_detail_rows_builder *s)
     const struct incident_warnings w = incident_warnings_of(s->procedure_case);
     const bool is_closed = s->procedure_case->state_machine.state == INCIDENT_CLOSED;
     if (!w.leaves_customers_untold) return GZ_OK;
-    if (w.persons_told == 0) TRY(buf_add_str(s->text, "事件涉及数据，尚未告知受影响的客户"));
-    else TRY(buf_addf(s->text, "已逐一告知 %zu 人，尚未告知其他客户", w.persons_told));
+    if (w.persons_told > 0)
+        TRY(buf_addf(s->text, "已逐一告知 %zu 人，尚未告知其他客户", w.persons_told));
+    else if (w.has_outgrown_warning)
+        TRY(buf_add_str(s->text, "告知客户后，涉及的数据又有增加，尚未再次告知"));
+    else TRY(buf_add_str(s->text, "事件涉及数据，尚未告知受影响的客户"));
     TRY(append_detail_row(s, is_closed ? "关闭时" : "须告知", ""));
     return append_detail_row(s, "未告知理由", w.untold_reason);
 }

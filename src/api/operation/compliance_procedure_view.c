@@ -191,13 +191,14 @@ static enum gz_err add_compliance_case_button(const struct compliance_page_conte
             ? JSON_OBJECT_OF(
                   PUT("seen", (json_int_t)barred_staff_newest_mention(&c->barred, c->row.number)))
             : NULL;
-    json_t *act = ui_action_button_json(
-        &(struct ui_action_button){.key = procedure_machines[p->kind]->event_rules[event_kind].name,
-                                   .extra_body_fields = seen,
-                                   .name = is_customer_view(v) ? f->phone_label : f->label,
-                                   .says = f->consequences,
-                                   .disabled_reason = obstacle,
-                                   .fields_json = json_incref(form.fields)});
+    json_t *act = ui_action_button_json(&(struct ui_action_button){
+        .key = procedure_machines[p->kind]->event_rules[event_kind].name,
+        .extra_body_fields = seen,
+        .name = is_customer_view(v) ? f->phone_label : f->label,
+        .says = is_customer_view(v) && f->phone_consequences != NULL ? f->phone_consequences
+                                                                     : f->consequences,
+        .disabled_reason = obstacle,
+        .fields_json = json_incref(form.fields)});
     return json_append(actions, act);
 }
 

@@ -2,9 +2,11 @@
  * answer them. */
 #include "api/people/customer_app_handlers.h"
 #include "app/litigation/litigation_context_pool.h"
+#include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/settlement/settlement_offer_actions.h"
 #include "app/litigation/settlement/settlement_repayment_plan.h"
 #include "app/loan/conflicting_borrowers.h"
+#include "app/loan/customer_loan_summary.h"
 #include "app/people/customer_sign_in.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -112,6 +114,24 @@ static enum gz_err add_repayments_alleged_by_borrower(const struct borrower_sett
     return text.n == 0 ? GZ_OK : json_put(answer, "claims", json_of_bytes(buf_bytes(&text)));
 }
 
+/* A plan covers all principal of an overdue note. The borrower must know how much of it he would
+ * not have to pay yet without the plan. Nothing of a judged debt is such principal. */
+static enum gz_err add_principal_not_due(const struct borrower_settlement_context *o,
+                                         const struct settlement_being_updated *c, json_t *answer)
+{
+    const struct customer_loan_query query = {
+        &o->loan.facts, suit_settings_interest_rules(o->litigation->settings, &o->loan.facts),
+        .day = c->today};
+    const int64_t unjudged = c->debt.contract_debt.principal;
+    int64_t       not_due;
+    if (unjudged == 0 || c->debt.basis == DEBT_UNKNOWN) return GZ_OK;
+    TRY(customer_loan_calculate_principal_not_due(&query, &not_due));
+    if (not_due > unjudged) not_due = unjudged;
+    return not_due == 0
+               ? GZ_OK
+               : json_put(answer, "principal_not_due", json_of_money(money_of_fen(not_due)));
+}
+
 enum gz_err customer_app_get_settlement(void *site, struct page_call *call, json_t **answer)
 {
     DEFER(borrower_loan_fini) struct borrower_settlement_context         o = {0};
@@ -124,6 +144,7 @@ enum gz_err customer_app_get_settlement(void *site, struct page_call *call, json
                   "owed", obstacle != NULL ? NULL : json_of_money(money_of_fen(c.debt.sums.total)),
                   "obstacle", obstacle, "ended", refused_or_expired_offer_json(&c.settlement));
     TRY(*answer == NULL ? GZ_MEMORY : customer_app_add_amount_due(&o.loan, *answer));
+    TRY(add_principal_not_due(&o, &c, *answer));
     return add_repayments_alleged_by_borrower(&o, &c, *answer);
 }
 

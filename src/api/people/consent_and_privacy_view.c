@@ -124,7 +124,8 @@ static json_t *agreement_consents_json(const struct data_subject             *s,
 /* Says what an authorisation governs here: the kinds of record that intake refuses without it. The
  * sentence comes from the catalog that intake uses, so it promises nothing that is not enforced. */
 static enum gz_err describe_governed_records(const struct catalog *catalog, enum agreement a,
-                                             const char *opening, struct buf *out)
+                                             const char *opening, const char *otherwise,
+                                             struct buf *out)
 {
     for (size_t i = 0; i < catalog_count_kinds(catalog); i++) {
         const struct kind *k = catalog_kind_at(catalog, i);
@@ -133,8 +134,7 @@ static enum gz_err describe_governed_records(const struct catalog *catalog, enum
         TRY(buf_add(out, k->label));
         if (k->consent.contract_carries) TRY(buf_add_str(out, "（合同履行期间的除外）"));
     }
-    return buf_add_str(out,
-                       out->n > 0 ? "。" : "本服务只保存这项授权的记录，没有哪项功能取决于它。");
+    return buf_add_str(out, out->n > 0 ? "。" : otherwise);
 }
 
 enum gz_err data_subject_consents_json(const struct privacy_request_context *x,
@@ -153,6 +153,7 @@ enum gz_err data_subject_consents_json(const struct privacy_request_context *x,
         DEFER(buf_fini) struct buf governs = {0};
         if (!data_subject_may_consent_to(s, a)) continue;
         TRY(describe_governed_records(x->bank->catalog, a, "有这项授权，本服务才接收这些记录：",
+                                      "本服务只保存这项授权的记录，没有哪项功能取决于它。",
                                       &governs));
         json_t *one = agreement_consents_json(s, &texts, a, date_in_beijing(x->now));
         json_member_set(one, "governs", buf_bytes(&governs));
@@ -173,19 +174,26 @@ enum gz_err consent_withdrawal_effects_json(const struct privacy_request_context
         [AGREEMENT_PERSONAL_CREDIT] = "还款情况仍然依法报送征信。",
         [AGREEMENT_SENSITIVE_INFO] = "为了诉讼，银行仍会识别和使用它已经保存的证件照片。",
         [AGREEMENT_ENTITY_INFO] = "为了诉讼，银行仍会查询和使用经营和登记信息。"};
+    static const char *const forbidden[AGREEMENTS] = {
+        [AGREEMENT_BUSINESS] = "银行不能再凭这项授权，用您的资料办理新的业务。",
+        [AGREEMENT_ENTERPRISE_CREDIT] = "银行不能再凭这项授权查企业的征信。",
+        [AGREEMENT_PERSONAL_CREDIT] = "银行不能再凭这项授权查您的个人征信。",
+        [AGREEMENT_SENSITIVE_INFO] = "银行不能再凭这项授权识别您的证件和人脸。",
+        [AGREEMENT_ENTITY_INFO] = "银行不能再凭这项授权查经营和登记信息。"};
     DEFER(buf_fini) struct buf stopped = {0};
     enum agreement             a;
     TRY(agreement_type_from_request(x, &a));
     TRY(describe_governed_records(x->bank->catalog, a, "本服务不再接收撤回以后的这些记录：",
+                                  "这件事由银行的其他系统办理，您在这里仍能查看贷款和记录。",
                                   &stopped));
-    *out =
-        json_pack("{s[{ss ss%} {ss ss+} {ss ss} {ss ss} {ss ss}]}", "effects", "name", "会停止的",
-                  "says", stopped.p, stopped.n, "name", "不会变的", "says",
-                  "合同照常履行。还款、催收和诉讼依据的是合同和法律，不需要授权。",
-                  continuing[a] == NULL ? "" : continuing[a], "name", "银行的其他系统", "says",
-                  "本服务会记下您的撤回，但不能让银行的其他系统停下。请同时告诉贷款的支行。",
-                  "name", "以前的记录", "says", "已经存证的记录继续保存，不会删除。", "name",
-                  "其他贷款", "says", "其他贷款的授权需要分别撤回。以后再借款，可能要重新同意。");
+    *out = json_pack(
+        "{s[{ss ss+%} {ss ss+} {ss ss} {ss ss} {ss ss}]}", "effects", "name", "会停止的", "says",
+        forbidden[a] == NULL ? "" : forbidden[a], stopped.p, stopped.n, "name", "不会变的", "says",
+        "合同照常履行。还款、催收和诉讼依据的是合同和法律，不需要授权。",
+        continuing[a] == NULL ? "" : continuing[a], "name", "银行的其他系统", "says",
+        "本服务会记下您的撤回，但不能让银行的其他系统停下。请同时告诉贷款的支行。", "name",
+        "以前的记录", "says", "已经存证的记录继续保存，不会删除。", "name", "其他贷款", "says",
+        "其他贷款的授权需要分别撤回。以后再借款，可能要重新同意。");
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 

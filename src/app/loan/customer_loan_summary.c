@@ -180,21 +180,48 @@ static struct loan_sums arrears_of_note(const struct loan_note        *n,
         at_least_zero(claimed.compound - paid.compound)};
 }
 
-enum gz_err customer_loan_calculate_arrears(const struct customer_loan_query *query,
-                                            struct loan_sums                 *out)
+struct overdue_notes {
+    struct loan_sums arrears;
+    int64_t          principal_not_due;
+    bool             lacks_sums; /* The records do not give the debt of one of the notes. */
+};
+
+static enum gz_err sum_overdue_notes(const struct customer_loan_query *query,
+                                     struct overdue_notes             *out)
 {
     DEFER(loan_claim_fini) struct loan_claim morning = {0}, evening = {0};
     const int32_t                            day = days_since_1970_or_zero(query->day);
     TRY(loan_claim_calculate(query->facts, query->interest_rules, query->day, &morning));
     TRY(loan_claim_calculate(query->facts, query->interest_rules, date_of_days(day + 1), &evening));
-    *out = (struct loan_sums){0};
+    *out = (struct overdue_notes){0};
     for (size_t i = 0; i < evening.calculation.notes_n; i++) {
         const struct loan_note *n = &evening.calculation.notes[i];
         if (n->overdue_since == LOAN_NEVER ||
             identifier_list_contains(query->excluded_notes, n->no))
             continue;
-        if (loan_sums_total(n->claimed) == 0) return GZ_MISSING;
-        *out = loan_sums_add(*out, arrears_of_note(n, &morning.calculation, day));
+        out->lacks_sums = loan_sums_total(n->claimed) == 0;
+        if (out->lacks_sums) break;
+        const struct loan_sums due = arrears_of_note(n, &morning.calculation, day);
+        out->arrears = loan_sums_add(out->arrears, due);
+        out->principal_not_due += at_least_zero(n->claimed.principal - due.principal);
     }
-    return loan_sums_total(*out) > 0 ? GZ_OK : GZ_MISSING;
+    return GZ_OK;
+}
+
+enum gz_err customer_loan_calculate_arrears(const struct customer_loan_query *query,
+                                            struct loan_sums                 *out)
+{
+    struct overdue_notes notes;
+    TRY(sum_overdue_notes(query, &notes));
+    *out = notes.arrears;
+    return !notes.lacks_sums && loan_sums_total(*out) > 0 ? GZ_OK : GZ_MISSING;
+}
+
+enum gz_err customer_loan_calculate_principal_not_due(const struct customer_loan_query *query,
+                                                      int64_t                          *out)
+{
+    struct overdue_notes notes;
+    TRY(sum_overdue_notes(query, &notes));
+    *out = notes.principal_not_due;
+    return GZ_OK;
 }

@@ -54,3 +54,7 @@ struct upcoming_instalment customer_loan_unpaid_part_of_instalment(
  * amount. */
 enum gz_err customer_loan_calculate_arrears(const struct customer_loan_query *query,
                                             struct loan_sums                 *out);
+/* Calculates the principal of the overdue notes that is not due yet, in fen. A claim includes it,
+ * as if the loan had been called. */
+enum gz_err customer_loan_calculate_principal_not_due(const struct customer_loan_query *query,
+                                                      int64_t                          *out);

@@ -138,7 +138,8 @@ static const char *const causes_of_questions[] = {
     [QUESTION_PAYEE] = "本申请未关联客户，须写明付给了谁",
     [QUESTION_ACCOUNT] = "须写明付入了哪个账户",
     [QUESTION_ACCOUNT_REASON] = "收款账号不是该笔贷款的还款账号，请核对；确属另付的须写明理由",
-    [QUESTION_UNTOLD_REASON] = "事件涉及数据，尚未告知全部客户。请先“告知客户”，否则须写明理由",
+    [QUESTION_UNTOLD_REASON] =
+        "事件涉及数据，尚未把最新情况告知全部客户。请先“告知客户”，否则须写明理由",
 };
 
 static bool is_offered_answer(const struct case_question_offer *o, const json_t *answer)
@@ -161,12 +162,30 @@ static enum gz_err refuse_answer(const struct compliance_event_field *m,
     return GZ_MALFORMED;
 }
 
+/* The customer reads the sum in the answer, so a loss must lead to a claim. */
+static enum gz_err check_loss_leads_to_claim(const struct compliance_case *f,
+                                             const struct procedure_event *e, struct buf *why)
+{
+    if (f->row.kind != PROCEDURE_GRIEVANCE || opens_compensation(f, e)) return GZ_OK;
+    if (!e->has_loss)
+        return e->fen == 0 ? GZ_OK
+                           : refuse(why, GZ_MALFORMED,
+                                    "“客户有损失”选“否”的不填损失金额：请改选“是”，或删去金额");
+    return refuse(
+        why, GZ_MALFORMED,
+        e->kind == GRIEVANCE_DECIDE
+            ? "维持原答复的不另行补偿，“客户有损失”请选“否”；认定新的损失的，结论请选“变更”"
+            : "投诉不成立或不予受理的不予补偿，“客户有损失”请选“否”；"
+              "确有损失的，结论请选“成立”或“部分成立”");
+}
+
 enum gz_err case_questions_check(const struct compliance_user_context *u,
                                  const struct compliance_case *f, struct case_step step,
                                  struct buf *why)
 {
     const struct compliance_event_form *form =
         &procedure_tables[f->row.kind].forms[step.event->kind];
+    TRY(check_loss_leads_to_claim(f, step.event, why));
     for (const struct compliance_event_field *m = form->fields; m->field.key != NULL; m++) {
         DEFER(case_question_offer_fini) struct case_question_offer o = {0};
         const json_t *answer = json_object_get(step.answers, m->field.key);

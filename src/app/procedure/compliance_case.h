@@ -9,6 +9,9 @@
 #include "store/people/procedure_row.h"
 
 #define FUND_NUMBER "fund"
+/* Marks a finding whose author knew that the customer will read its ground. A stored finding
+ * without it was written for colleagues. */
+#define FINDING_IS_FOR_CUSTOMER "for_customer"
 
 struct compliance_case {
     struct procedure_row row;

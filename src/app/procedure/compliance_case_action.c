@@ -418,6 +418,8 @@ enum gz_err compliance_case_run_action(const struct compliance_user_context *u,
                   "reason", form->label);
     TRY(compliance_form_read_answers(u, form, r->body, t.event_json, why));
     if (r->attachment.n > 0) TRY(attach_file_to_case_event(&t, form, r->attachment, &attachment));
+    if (r->row.kind == PROCEDURE_COMPENSATION && r->event == COMPENSATION_FIND)
+        TRY(json_put(t.event_json, FINDING_IS_FOR_CUSTOMER, json_true()));
     if (form->permission == ACT_EXIT_SIGN)
         json_object_set_new(t.event_json, "undone", json_integer(r->exit_blocker_count));
     if (r->row.kind == PROCEDURE_COMPENSATION && r->event == COMPENSATION_PAY)

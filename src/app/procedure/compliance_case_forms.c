@@ -31,6 +31,7 @@
     QUESTION(CLAIM, SLOT_CLAIM, "claim", "对应的补偿申请", .when = &if_loss, \
              .hint = "客户已有补偿申请的必填。属同一损失的选其编号，否则选“另行登记”"), \
     {SLOT_MONEY, .field = {"amount", "损失金额", .type = TYPED_MONEY, OPTIONAL, \
+                  .when = &if_loss, \
                   .hint = "投诉成立且有损失的，系统据此登记补偿申请"}}
 
 static const struct form_field_display_condition if_loss = {"loss", {"是"}};
@@ -92,7 +93,8 @@ static const struct compliance_event_form grievance_forms[] = {
         "客户或转办单位提出新情况的，由消保岗或负责人登记，答复期限从今天重新计算。",
         {{SLOT_CHOICE, .field = {"whose", "情况来源", ONE_OF({"客户", "customer"},
             {"转办单位", "authority"}, {"内部备注", "staff"})}, "customer"},
-         REASON("补充内容"), AGAINST, ATTACHMENT}, "补充情况"},
+         REASON("补充内容"), AGAINST, ATTACHMENT}, "补充情况",
+        .phone_consequences = "补充以后，银行答复的期限从今天重新计算。"},
     [GRIEVANCE_ASK_WITHDRAWAL] = ASK_WITHDRAWAL(ACT_GRIEVANCE_ENTER),
     [GRIEVANCE_WITHDRAW] = {"撤回投诉", .permission = ACT_GRIEVANCE_ENTER,
         "撤回后，银行不再答复这件投诉。",
@@ -125,7 +127,7 @@ static const struct compliance_event_form compensation_forms[] = {
          CONTACT, PERSON("person", "填写后，客户可在手机上查看损失经过和进展"),
          {SLOT_TEXT, .field = {"grievance", OPTIONAL}}, AGAINST, ATTACHMENT}, "申请补偿"},
     [COMPENSATION_FIND] = {"认定损失", .permission = ACT_COMPENSATION_FIND,
-        "补偿金额为损失减去客户自担的部分。",
+        "补偿金额为损失减去客户自担的部分。批准后，客户将看到查实的损失、责任比例和认定依据。",
         {{SLOT_MONEY, .field = {"loss", "查实的损失", .type = TYPED_MONEY, .may_be_zero = true}},
          {SLOT_INTEGER, .field = {"own", "客户责任（%）", .type = TYPED_WHOLE, .max = 100}},
          REASON("认定依据"),
@@ -134,7 +136,7 @@ static const struct compliance_event_form compensation_forms[] = {
          QUESTION(REPEAT_REASON, SLOT_TEXT, "repeat_reason", "再补理由",
             .hint = "该客户另有已认定的补偿，再次补偿的必填"), ATTACHMENT}},
     [COMPENSATION_APPROVE] = {"批准认定", .permission = ACT_COMPENSATION_APPROVE,
-        "金额为零的，即为不予补偿。",
+        "金额为零的，即为不予补偿。客户将看到查实的损失、责任比例、认定依据和审批意见。",
         {REASON("审批意见")}, "银行的决定", true},
     [COMPENSATION_RETURN] = {"退回", .permission = ACT_COMPENSATION_APPROVE, NULL, {REASON("退回原因")}},
     [COMPENSATION_PAY] = {"登记支付", .permission = ACT_COMPENSATION_PAY,
@@ -179,7 +181,8 @@ static const struct compliance_event_form incident_forms[] = {
          {SLOT_METHOD, .field = {"kind", "报告类型",
             .type = TYPED_CHOICE, .choices = report_kind_choices}}}},
     [INCIDENT_REACHED] = {"登记联络", .permission = ACT_INCIDENT_OPEN, NULL, {REASON("联络情况")}},
-    [INCIDENT_UPDATE] = {"更新情况", .permission = ACT_INCIDENT_LEAD, "各项取历次的最大值，级别只升不降。",
+    [INCIDENT_UPDATE] = {"更新情况", .permission = ACT_INCIDENT_LEAD, "各项取历次的最大值，级别只升不降。"
+        "泄露范围扩大的，须再次告知客户。",
         {REASON("最新情况"), {SLOT_INCIDENT_FACTS, .field = {"facts", .label = "影响"}}}},
     [INCIDENT_WARN] = {"告知客户", .permission = ACT_INCIDENT_LEAD,
         "客户将看到原文，发出后不能撤回。请写明涉及的信息、原因、可能的危害和补救措施。",
@@ -194,7 +197,7 @@ static const struct compliance_event_form incident_forms[] = {
         {{SLOT_TEXT, .field = {"cause", "事件原因", .type = TYPED_LONG, .max = 500}},
          QUESTION(UNTOLD_REASON, SLOT_TEXT, "untold_reason", "未告知理由",
             .type = TYPED_LONG, .max = 500,
-            .hint = "涉及数据而未告知全部客户的必填，如已逐一或另行告知受影响的客户")}},
+            .hint = "涉及数据而未把最新情况告知全部客户的必填，如已逐一或另行告知受影响的客户")}},
 };
 
 static const struct compliance_state_info exit_states[] = {

@@ -64,6 +64,7 @@ struct compliance_event_form {
         *phone_label; /* The label in the phone UI. Customers see only events that have one. */
     bool shows_reason_to_customer; /* The customer can read the reason that staff wrote. */
     bool is_safeguard; /* The step serves a safeguard, and `calc operation` does not know it. */
+    const char *phone_consequences; /* Replaces `consequences` if those address staff. */
 };
 /* Whether the customer can take the step on the phone. Staff may enter it for him. */
 static inline bool compliance_form_is_of_customer(const struct compliance_event_form *form)

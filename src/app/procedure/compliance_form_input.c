@@ -291,9 +291,12 @@ enum gz_err compliance_form_add_fields(const struct compliance_user_context *u,
     bool                           has_reason = false;
     form->values = json_object();
     for (const struct compliance_event_field *m = f->fields; m->field.key != NULL; m++) {
+        struct compliance_event_field shown = *m;
         has_reason |= m->slot == SLOT_REASON;
+        if (m->slot == SLOT_REASON && f->shows_reason_to_customer)
+            shown.field.hint = "客户将看到原文";
         if (m->slot == SLOT_INCIDENT_FACTS) add_incident_fact_fields(form);
-        else if (m->field.label != NULL) TRY(add_event_field_to_form(u, c, m, form));
+        else if (m->field.label != NULL) TRY(add_event_field_to_form(u, c, &shown, form));
     }
     if (!has_reason && !compliance_user_is_customer(u))
         form_declare_and_read_field(form, &remark, NULL);

@@ -52,6 +52,7 @@ const restoreUnsentForm = () => {
 }
 watch(sessionKeyPrefix, restoreUnsentForm, { immediate: true })
 watch(values, saveUnsentForm, { deep: true })
+watch(values, () => (why.value = ''), { deep: true })
 
 const storeChosenFiles = (event: Event) => {
   file = [...((event.target as HTMLInputElement).files ?? [])]

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, reactive, ref } from 'vue'
+import { computed, nextTick, reactive, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import type { components } from '../api/phone'
 import { postJson, getDataOrThrow } from '../common/client'
@@ -25,6 +25,15 @@ const { data, error, reload } = useLoad(() =>
 const today = computed(() => session.value?.today ?? '')
 const offer = computed(() => data.value?.terms.offer)
 const agreed = computed(() => data.value?.terms.agreed)
+/** A plan covers the whole debt, which is more than the arrears if the loan has not been called. */
+const notDueWarning = computed(() => {
+  const principal = data.value?.principal_not_due
+  if (!principal) return ''
+  return (
+    `欠款里有本金 ${formatYuan(principal)} 元还没有到期，按合同现在不用还。` +
+    '方案生效以后，这部分也要按方案的日期还。'
+  )
+})
 
 const ENDED = {
   bank: '银行没有同意上一个方案',
@@ -42,6 +51,7 @@ const typed = reactive({ parts: '', from: '', first: '', total: '' })
 const drafted = ref<components['schemas']['SettlementPlan']>()
 const why = ref('')
 const isBusy = ref(false)
+watch(typed, () => (why.value = ''))
 
 const showScreen = async (to: OfferScreen) => {
   step.value = to
@@ -79,6 +89,7 @@ const returnToOverview = () => Promise.all([showScreen(''), reload()])
   >
     <h2 tabindex="-1">您想怎么还？</h2>
     <p v-if="data.owed">算到今天，欠款是 {{ formatYuan(data.owed) }} 元。</p>
+    <p v-if="notDueWarning" class="partial">{{ notDueWarning }}</p>
     <p v-if="data.claims" class="partial">{{ data.claims }}</p>
     <label>期数（分几个月还）<input v-model="typed.parts" inputmode="numeric" required /></label>
     <PhoneDayField v-model="typed.from" label="首期还款日" :earliest="today" required />
@@ -96,6 +107,7 @@ const returnToOverview = () => Promise.all([showScreen(''), reload()])
   <section v-else-if="step" class="card offer">
     <h2 tabindex="-1">{{ QUESTIONS[step][0] }}</h2>
     <RepaymentPlan :plan="step === 'propose' ? drafted! : offer!.plan" />
+    <p v-if="notDueWarning && step !== 'refuse'" class="partial">{{ notDueWarning }}</p>
     <p v-if="data.claims && step !== 'refuse'" class="partial">{{ data.claims }}</p>
     <p v-if="step !== 'refuse'">
       双方都同意以后，方案就生效（和解），表示您认可并答应还这笔钱，银行可以起诉的期限（诉讼时效）重新计算。有一期没有还足，银行就可以按原来的欠款起诉或者继续诉讼。
@@ -119,6 +131,7 @@ const returnToOverview = () => Promise.all([showScreen(''), reload()])
         {{ offer.has_customer_agreed ? '正在等银行答复' : '银行提出了还款方案' }}
       </h2>
       <RepaymentPlan :plan="offer.plan" />
+      <p v-if="notDueWarning">{{ notDueWarning }}</p>
       <p>按时还清，以后的利息不再加。诉讼费另外商量。</p>
       <p class="partial">
         {{ offer.has_customer_agreed ? '银行答复的最后一天是' : '您答复的最后一天是' }}

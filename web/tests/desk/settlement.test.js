@@ -9,7 +9,16 @@ import { feng, goTo, playRows, yu } from './rows.js'
 
 const NUMBER = new Loan('0').item('loan.party').fields.id_number
 const PASSWORD = 'a long password of a borrower'
-const { loan } = playRows([], ['loan'])
+const NOT_DUE = '欠款里有本金 100,000.00 元还没有到期'
+// Only the first instalment of interest is overdue.
+const { loan } = playRows([], ['loan'], ({ loan }) => {
+  const end = day(-120)
+  loan.set('loan.contract', { 'term.end': end, repayment_method: '按期付息到期还本' })
+  loan.set('loan.drawdown', { 'term.end': end })
+  const first = loan.item('loan.repayment_plan').fields
+  loan.add('loan.repayment_plan', { ...first, instalment: '2', due_date: end, interest: '1800.00' })
+  first.principal = '0.00'
+})
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor()
 let phone
 
@@ -33,8 +42,10 @@ test('the borrower proposes another, and a refusal keeps what was typed', async 
   await heading(phone, '银行提出了还款方案')
   await checkPage(phone, 'settlement-phone-offer')
   await press(phone, '同意方案')
+  await phone.getByText(NOT_DUE).waitFor()
   await press(phone, '再想一想')
   await press(phone, '提出另一个方案')
+  await phone.getByText(NOT_DUE).waitFor()
   await phone.getByLabel('期数').fill('99')
   await phone.getByLabel('首期还款日').fill(day(-12))
   await phone.getByLabel('首期还款额').fill('5000')
@@ -43,8 +54,10 @@ test('the borrower proposes another, and a refusal keeps what was typed', async 
   await phone.evaluate(() => (document.documentElement.style.fontSize = '200%'))
   await checkPage(phone, 'settlement-phone-form')
   await phone.getByLabel('期数').fill('6')
+  await phone.getByRole('alert').waitFor({ state: 'detached' })
   await press(phone, '算一算')
   await phone.getByText(/分 6 期.*首期 5,000.00/).waitFor()
+  await phone.getByText(NOT_DUE).waitFor()
   await press(phone, '发给银行')
   await heading(phone, '正在等银行答复')
 })

@@ -119,7 +119,18 @@ const DAYS = {
     const phone = await as('customer', '/phone/grievances')
     await see(phone, '两笔扣款分属两期')
     await checkPage(phone, 'phone-grievance')
-    await act(phone, '申请核查', { 申请理由: '第二期还没有到期' })
+    await act(phone, '申请核查', { 申请理由: '第二期还没有到期，于雅静乱扣款，梁振宇可以查' })
+    await chief.reload()
+    await see(chief, '本人须回避')
+    await checkPage(chief, 'barred')
+    await handler.reload()
+    await see(handler, '梁振宇（本工单提到）')
+    await lookAndAct(handler, '登记无须回避', 'clear', {
+      无须回避的员工: '梁振宇',
+      理由: '客户只是请他核查',
+    })
+    await lookAndAct(handler, '登记被投诉员工', 'accuse')
+    await see(handler, '被投诉员工：于雅静')
     await chief.reload()
     await act(chief, '作出核查决定', {
       核查结论: ['维持'],
@@ -142,6 +153,7 @@ const DAYS = {
     await treasurer.getByRole('region', { name: '工单期限' }).getByRole('link').click()
     await lookAndAct(treasurer, '登记支付', 'pay', { 收款账号尾号: '4556', 凭证号: 'FK-1' })
     await see(await as('customer', '/phone/compensations'), '补偿金额：900.00 元')
+    await see(phone, '银行认为您有 25% 的责任，扣除 300.00 元')
     await see(phone, '已支付')
     await see(phone, '收款账号尾号：4556')
     await checkPage(phone, 'phone-compensation')
