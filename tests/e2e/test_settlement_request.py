@@ -312,6 +312,16 @@ def check_backing_out(s, motion, borrower):
           (known, pay))
 
 
+def request_without_plan(s, filer):
+    """The filing API allows that. It replaces the bank's own request."""
+    filer.put(PDF)
+    [result] = filer.post({"reference": "NO-PLAN", "kind": "settlement", "court": s.court,
+                           "about": s.reference,
+                           "documents": [filing_document("settlement_request", PDF)]})
+    check("a request needs no plan", result["result"] == "received" and "plan" not in s.panel(),
+          result)
+
+
 def check_typed_terms(s):
     """The request has no plan, and the parties agree on other terms in court."""
     form = s.form()
@@ -503,9 +513,11 @@ def main():
         online, on_paper, example = (Suit(w, loan, filed[loan.suit]["court"], **plan)
                                      for loan, plan in zip(loans[:3], plans, strict=True))
         check_on_paper(on_paper)
-        check_typed_terms(on_paper)
         with patch("time.time", return_value=simulated_unix_time()):
-            check_filing_api(online, FilingClient(chain.base_port + 5, key))
+            filer = FilingClient(chain.base_port + 5, key)
+            request_without_plan(on_paper, filer)
+            check_filing_api(online, filer)
+        check_typed_terms(on_paper)
         first = check_request(online)
         borrower = check_replies(online, first)
         check_backing_out(online, check_new_requests(online, first, borrower), borrower)
