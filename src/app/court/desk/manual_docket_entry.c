@@ -478,11 +478,15 @@ static enum gz_err mask_party_names_in_field(const struct manual_entry_context *
     return json_put(e->typed_fields, name, json_stringn((const char *)text.p, text.n));
 }
 
+static const char *typed_code(const struct manual_entry_context *e)
+{
+    return json_member_str(e->request->docket_fields, "code");
+}
+
 static enum gz_err find_suit_for_manual_entry(const struct manual_entry_context *e,
                                               struct filing_row                 *out)
 {
-    const enum docket_entry_code code =
-        docket_code_from_name(json_member_str(e->request->docket_fields, "code"));
+    const enum docket_entry_code code = docket_code_from_name(typed_code(e));
     audit_note_set_item_description(docket_code_label(code));
     return staff_find_filing_for_docket_entry(e->desk, e->request->reference, code, out, e->why);
 }
@@ -502,7 +506,7 @@ static enum gz_err load_suit_for_manual_entry(struct manual_entry_context *e)
         json_is_object(o->docket_fields) ? json_deep_copy(o->docket_fields) : json_object();
     if (e->typed_fields == NULL) return GZ_CORRUPT;
     e->entry = (struct docket_entry_draft){.by = is_user_a_judge(e->desk) ? BY_JUDGE : BY_CLERK,
-                                           .code = json_member_str(o->docket_fields, "code"),
+                                           .code = typed_code(e),
                                            .at = e->desk->now};
     TRY(mask_party_names_in_field(e, "room"));
     TRY(mask_party_names_in_field(e, "reason"));
