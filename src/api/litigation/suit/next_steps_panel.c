@@ -92,17 +92,19 @@ static const char *advice_on_reporting_loan_changes(const struct next_steps_pane
     return "起诉材料仍为原内容。如需告知法院，请起草申请书或补充证据清单。";
 }
 
+static const char *advice_on_ending_suit(const struct next_steps_panel_state *n)
+{
+    return n->view->status.is_filed ? "不能继续起诉：请复核人撤诉。" : "不能继续起诉：请放弃起诉。";
+}
+
 static const char *suit_panel_message(const struct next_steps_panel_state *n)
 {
     const struct suit *s = &n->view->row;
     if (s->state == SUIT_DROPPED) return s->note;
-    if (n->is_at_court)
-        return n->view->task.from_seq != 0
-                   ? remedy_text_for_outdated_suit(n->view->task.change_reason_bits)
-                   : advice_on_reporting_loan_changes(n);
-    if (n->is_settled)
-        return n->view->status.is_filed ? "不能继续起诉：请复核人撤诉。"
-                                        : "不能继续起诉：请放弃起诉。";
+    if (n->is_at_court && n->view->task.from_seq != 0)
+        return remedy_text_for_outdated_suit(n->view->task.change_reason_bits);
+    if (n->is_at_court) return advice_on_reporting_loan_changes(n);
+    if (n->is_settled) return advice_on_ending_suit(n);
     if (n->view->may.release.is_granted) return "期限将满，来不及处理的，可以准许提交。";
     if (n->is_waiting) return "起诉材料尚未发出，原因消除后自动提交。";
     if (n->hold == SUIT_HOLD_IMPORTING && s->state == SUIT_APPROVED)
