@@ -318,7 +318,7 @@ def check_remand(s):
     s.add_docket_entry("final_served", party=s.him)
     check("a defendant reads a remand once it is served on him", not is_shown_early
           and [(r["sm3"], r["text"], r["is_appealable"]) for r in remands()]
-          == [(sm3(ruling), "发回重审；事实不清", False)]
+          == [(sm3(ruling), "事实不清", False)]
           and s.visitor.get(f"suit/papers/{sm3(ruling)}")[1] == ruling
           and "judgment" not in s.defendant_page(), s.defendant_page())
     check("also on the bank's phone page",

@@ -113,7 +113,8 @@ def as_workbook(template, lines):
 
 
 def check_reading(life):
-    lines, template = table([case(1200), case(1201)]), life.officer.ask(f"{ROUTE}/template")
+    lines = table([case(1200), case(1201)])
+    template = life.officer.ask(f"{ROUTE}/template?kind=cases")
     text, read = as_csv(lines).decode("utf-8-sig"), preview_sheet(life.officer, as_csv(lines))
     variants = {
         "GB 18030": text.encode("gb18030"), "UTF-16": text.replace(",", "\t").encode("utf-16"),
@@ -142,7 +143,7 @@ def check_reading(life):
 
 
 def check_faults(life):
-    empty = preview_sheet(life.officer, life.officer.ask(f"{ROUTE}/template"))
+    empty = preview_sheet(life.officer, life.officer.ask(f"{ROUTE}/template?kind=cases"))
     check("the template's example is no case",
           not empty["reading"]["faults"] and not empty["can_go_ahead"], empty)
     sheet = life.chain.folder / "wrong.csv"

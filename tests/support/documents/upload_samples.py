@@ -38,8 +38,10 @@ def rewrite_with_qpdf(folder, content, *options):
 
 
 def pdf_samples(folder):
-    plain, scans = pdf("a statement"), encode_image(NOISE, "PDF", save_all=True,
-                                                    append_images=[NOISE])
+    plain = pdf("a statement")
+    # Pillow miscounts the objects of a PDF, which qpdf mends.
+    scans = rewrite_with_qpdf(folder, encode_image(NOISE, "PDF", save_all=True,
+                                                   append_images=[NOISE]), "--warning-exit-0")
     packed = rewrite_with_qpdf(folder, scans, "--object-streams=generate")
     linear = rewrite_with_qpdf(folder, scans, "--linearize")
     ciphers = ("RC4", ["40"]), ("AES-128", ["128", "--use-aes=y"]), ("AES-256", ["256"])
