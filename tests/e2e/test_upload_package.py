@@ -60,7 +60,8 @@ def scanned(*sides):
 def rewritten(pdf, *options):
     given, made = OUTPUT / "given.pdf", OUTPUT / "made.pdf"
     given.write_bytes(pdf)
-    subprocess.run(["qpdf", *options, given, made], check=True)
+    # Pillow miscounts the objects of a PDF, of which qpdf warns.
+    subprocess.run(["qpdf", "--warning-exit-0", *options, given, made], check=True)
     return made.read_bytes()
 
 
