@@ -11,9 +11,10 @@ from support.page_client import PageClient
 # For each command: its list, how a case begins, and the acts of each role.
 PROCEDURES = {
     "grievance": ("grievances", "protection", "receive", {"channel": "phone", "reason": "催收不当"},
-                  {"protection": "assign answer extend pause resume", "chief": "decide"}),
+                  {"protection": "assign answer extend pause resume accuse clear",
+                   "chief": "decide"}),
     "compensation": ("compensations", "protection", "claim", {"loss": "100", "reason": "多扣款"},
-                     {"protection": "find", "chief": "approve return release",
+                     {"protection": "find accuse clear", "chief": "approve return release",
                       "treasurer": "pay bounce fill"}),
     "incident": ("incidents", "operator", "open", {"reason": "系统中断"},
                  {"chief": "report update warn stop_new resume_new close",
