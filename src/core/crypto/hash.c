@@ -1,8 +1,3 @@
-/* Both hashes keep their eight words in registers. GCC 12 gathers them into vectors and takes them
- * apart again in every round, at half the speed. */
-#if defined(__GNUC__) && !defined(__clang__)
-#pragma GCC optimize("no-tree-vectorize", "no-tree-slp-vectorize")
-#endif
 #include "core/crypto/hash.h"
 
 #include <string.h>

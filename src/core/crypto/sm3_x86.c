@@ -3,10 +3,6 @@
 #include <assert.h>
 
 #if defined(__x86_64__)
-/* GCC 12 gathers the words of the state into vectors and takes them apart again. */
-#if !defined(__clang__)
-#pragma GCC optimize("no-tree-vectorize", "no-tree-slp-vectorize")
-#endif
 #include <immintrin.h>
 
 #define SM3_X86 __attribute__((target("avx,bmi,bmi2")))
