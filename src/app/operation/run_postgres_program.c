@@ -65,6 +65,7 @@ static void exec_in_child(const char *path, const struct postgres_program_option
     (void)prctl(PR_SET_PDEATHSIG, SIGQUIT);
     options->arguments[0] = path; /* The server finds its libraries through argv[0]. */
     if (getppid() == parent)
+        /* NOLINTNEXTLINE(clang-analyzer-optin.taint.*): the operator's PATH may name it. */
         execve(path, (char *const *)(uintptr_t)options->arguments,
                (char *const *)(uintptr_t)options->environment);
     _exit(NOT_STARTED);

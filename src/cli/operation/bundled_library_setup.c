@@ -12,9 +12,9 @@ __attribute__((constructor)) static void load_bundled_charset_module(void)
 {
     char *const before = getenv("GCONV_PATH"); /* Stays valid: setenv never frees the old value. */
     (void)setenv("GCONV_PATH", ARCHIVE_LIBRARIES "/gconv", 1);
-    (void)iconv_open("UTF-8", "GB18030");
+    (void)iconv_open("UTF-8", "GB18030"); /* NOLINT(bugprone-unused-return-value) */
     if (before == NULL) (void)unsetenv("GCONV_PATH");
-    else (void)setenv("GCONV_PATH", before, 1);
+    else (void)setenv("GCONV_PATH", before, 1); /* NOLINT(clang-analyzer-security.cert.env.*) */
 }
 
 /* Our PDFs use only the bundled fonts, but Pango would read /etc/fonts unless a Fontconfig

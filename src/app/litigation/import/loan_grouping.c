@@ -1,5 +1,6 @@
 #include "app/litigation/import/loan_grouping.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 #include "app/litigation/import/balance_column.h"
@@ -74,7 +75,9 @@ static enum gz_err find_or_add_loan(struct loan_grouping *g, struct bytes contra
                     (&(struct loan_group){.contract_no = pool_copy_string(&g->pool, contract_no)}));
     }
     *out = loan_at(loans, 0);
-    return pool_check_for_failed_allocation(&g->pool);
+    TRY(pool_check_for_failed_allocation(&g->pool));
+    assert(g->all != NULL);
+    return GZ_OK;
 }
 
 /* --- stored loans ----------------------------------------------------------------------------- */
