@@ -135,6 +135,7 @@ static void match_by_names(const struct judgment_heading *head, const struct del
             names_defendant_beyond(head, c, NULL) && may_get_new_number(head, d->event, c);
         if (out->fits[i] && names_defendant_beyond(head, c, best)) best = c;
     }
+    if (best == NULL) return;
     bool is_one_case = true, names_first = false;
     for (size_t i = 0; i < d->cases.n; i++) {
         const struct delivery_case *c = &d->cases.all[i];

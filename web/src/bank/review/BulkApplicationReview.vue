@@ -49,7 +49,8 @@ const NAMED_MAX = 3
 const warnings = computed(() => {
   const cases = new Map<string, Row[]>()
   for (const row of rows)
-    for (const words of new Set(row.motion.notices)) cases.set(words, [...(cases.get(words) ?? []), row])
+    for (const words of new Set(row.motion.notices))
+      cases.set(words, [...(cases.get(words) ?? []), row])
   return [...cases]
     .sort(([, a], [, b]) => b.length - a.length)
     .map(([words, rows], i) => ({ words, rows, number: i + 1, isCommon: rows.length > NAMED_MAX }))
