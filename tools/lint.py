@@ -87,7 +87,8 @@ def check_c(root: Path, build: Path, files: list[Path]) -> bool:
     if not is_soak:
         bound = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={ANALYZER_STEPS}"]
         tidy += [f"--extra-arg-before={word}" for word in bound]
-    # A header that cannot be checked with its source gets the flags of a source near it.
+    # A file that the build does not compile gets a near source's flags, which may lack these.
+    includes = [f"--extra-arg=-I{root / folder}" for folder in ("src", "include", "tests")]
     paired = {path for path in files if path.suffix == ".h" and path.with_suffix(".c") in files
               and is_checked_with_source(root / path)}
 
@@ -96,7 +97,7 @@ def check_c(root: Path, build: Path, files: list[Path]) -> bool:
         command = [*tidy, *([f"--header-filter=/{header}$"] if header in paired else [])]
         mark = passed.mark(path, command)
         is_due = is_soak or not mark.exists()
-        if is_due and not passes(root, [*command, "-p", build, root / path]):
+        if is_due and not passes(root, [*command, *includes, "-p", build, root / path]):
             return False
         mark.touch()
         return True
