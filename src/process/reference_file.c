@@ -7,6 +7,7 @@
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"
+#include "core/crypto/hash.h"
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"

@@ -85,7 +85,7 @@ struct tool_command {
 static pid_t start_tool(const struct tool_command *o, int pdf_fd, int stdout_fd, int stderr_fd)
 {
     const pid_t parent = getpid();
-    /* NOLINTNEXTLINE(clang-analyzer-security.insecureAPI.vfork,bugprone-unsafe-functions) */
+    /* NOLINTNEXTLINE(clang-analyzer-security.insecureAPI.vfork,bugprone-unsafe-functions,cert-*) */
     const pid_t pid = vfork();
     /* NOLINTNEXTLINE(clang-analyzer-unix.Vfork): it makes only system calls. */
     if (pid == 0) exec_tool(o, pdf_fd, stdout_fd, stderr_fd, parent);

@@ -154,6 +154,7 @@ static enum gz_err find_contract_of_note(struct loan_grouping *g, struct import_
     }
     TRY(look_up(g->by_note, bytes_str(note), &loans));
     if (json_array_size(loans) == 1) {
+        assert(g->all != NULL);
         const char *number =
             pool_copy_string(g->source->pool, bytes_str(g->all[loan_at(loans, 0)].contract_no));
         POOL_APPEND(g->source->pool, *contract, &number);
