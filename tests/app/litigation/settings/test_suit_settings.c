@@ -62,22 +62,13 @@ static void a_loan_is_found_by_what_people_type(void **)
     }
 }
 
-static void a_wrong_row_of_the_lpr_is_refused(void **state)
+static void a_list_of_the_lpr_is_refused(void **)
 {
-#define QUOTE(on, rate) "{\"on\":\"" on "\",\"one_year\":\"" rate "\",\"five_years\":\"3.5\"}"
-    static const char *const wrong[] = {QUOTE("2025-13-20", "3"), QUOTE("2025-07-21", "三"),
-                                        QUOTE("2025-07-21", "0"), QUOTE("2025-07-21", "30"),
-                                        QUOTE("2025-06-20", "3"), QUOTE("2099-01-20", "3"),
-                                        "{\"on\":\"2025-07-21\"}"};
-    (void)state;
-    json_decref(settings_of("{\"lpr\":[" QUOTE("2025-06-20", "3") "]}"));
-    for (size_t i = 0; i < COUNT_OF(wrong); i++) {
-        DEFER(buf_fini) struct buf text = {0}, why = {0};
-        DEFER(json_unref) json_t  *settings = NULL;
-        assert_ok(buf_addf(&text, "{\"lpr\":[" QUOTE("2025-06-20", "3") ",%s]}%c", wrong[i], 0));
-        assert_int_equal(read_settings((const char *)text.p, &settings, &why), GZ_MALFORMED);
-        assert_non_null(memmem(why.p, why.n, "lpr 第 2 项", strlen("lpr 第 2 项")));
-    }
+    static const char          text[] = "{\"lpr\":[{\"on\":\"2025-06-20\",\"one_year\":\"3\"}]}";
+    DEFER(buf_fini) struct buf why = {0};
+    DEFER(json_unref) json_t  *settings = NULL;
+    assert_int_equal(read_settings(text, &settings, &why), GZ_MALFORMED);
+    assert_non_null(memmem(why.p, why.n, "reference load", strlen("reference load")));
 }
 
 /* Where two loans have almost one number, each has its own answers. */
@@ -137,7 +128,7 @@ int main(void)
         cmocka_unit_test(a_loan_is_found_by_what_people_type),
         cmocka_unit_test(a_slip_in_the_lenders_terms_is_no_default),
         cmocka_unit_test(the_very_number_comes_first),
-        cmocka_unit_test(a_wrong_row_of_the_lpr_is_refused),
+        cmocka_unit_test(a_list_of_the_lpr_is_refused),
         cmocka_unit_test(a_branch_is_found_and_a_text_stays_as_it_was_signed),
         cmocka_unit_test(a_code_in_small_letters_is_no_other_defendant),
     };
