@@ -1,3 +1,8 @@
+/* Both hashes keep their eight words in registers. With GCC 16's vectorizer, SHA-256 of a short
+ * input is about a tenth slower. */
+#if defined(__GNUC__) && !defined(__clang__)
+#pragma GCC optimize("no-tree-vectorize", "no-tree-slp-vectorize")
+#endif
 #include "core/crypto/hash.h"
 
 #include <string.h>
