@@ -1,5 +1,5 @@
-/* Both hashes keep their eight words in registers. With GCC 16's vectorizer, SHA-256 of a short
- * input is about a tenth slower. */
+/* Both hashes keep their eight words in registers. With GCC 16's vectorizer, short inputs are a few
+ * per cent slower. */
 #if defined(__GNUC__) && !defined(__clang__)
 #pragma GCC optimize("no-tree-vectorize", "no-tree-slp-vectorize")
 #endif
