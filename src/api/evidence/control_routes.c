@@ -38,6 +38,7 @@
 #include "host/path_text.h"
 #include "host/turn.h"
 #include "host/version.h"
+#include "host/json_type_conversions.h"
 #include "log/comeback.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/outbox.h"
