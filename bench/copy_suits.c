@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/litigation/history/repayment_settlement_store.h"
+#include "app/litigation/history/acts/repayment_settlement_store.h"
 #include "app/litigation/suit/filing_encryption.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/beijing.h"

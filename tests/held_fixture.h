@@ -1,7 +1,7 @@
 /* Builds a held suit from JSON with the members reference, received_at, status, rolls, notes and
  * things. A participant may have a `key`. The suit borrows from the JSON. */
 #pragma once
-#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/state/member_json.h"
 #include "app/litigation/suit/suit_as_filed.h"
 #include "host/json_type_conversions.h"
 #include "litigation/loan/loan_record_fields.h"

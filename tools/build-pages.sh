@@ -10,7 +10,8 @@ mkdir -p "$work"
 from=(web data/api data/kinds src/base src/core tools docs/user docs/pictures)
 sources=$(git ls-files -co --exclude-standard "${from[@]}" 2>/dev/null | sort) ||
     sources=$(find "${from[@]}" -type f -not -path '*/node_modules/*' | sort)
-sources=$(grep -vE '^(web/(tests|bench)|tools/(cluster|demo|drill))/' <<<"$sources")
+sources=$(grep -vE '^(web/(tests|bench)|tools/(cluster|demo|drill))/' <<<"$sources" |
+    grep -vE '^tools/(tidy|lint)')
 state=$(echo "$sources" | xargs -d '\n' sha256sum 2>/dev/null || true) # some are gone
 [ -f "$out" ] && [ "$state" = "$(cat "$work/state" 2>/dev/null)" ] && exit 0
 # A build folder beside this one, such as that of the sanitizers, takes the same pages.

@@ -8,7 +8,7 @@
 #include "app/litigation/filing/resubmit_filings_lost_by_court.h"
 #include "app/litigation/filing/defendant_deadlines.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
-#include "app/litigation/history/docket_to_history_events.h"
+#include "app/litigation/history/gather/docket_to_history_events.h"
 #include "fuzz.h"
 #include "held_fixture.h"
 #include "host/json_member.h"

@@ -1,7 +1,7 @@
 #include "api/litigation/loan_records_sent_to_court_json.h"
 
 #include "app/litigation/filing/send_loan_records_to_court.h"
-#include "app/litigation/history/suit_at_court.h"
+#include "app/litigation/history/views/suit_at_court.h"
 #include "host/json_object_builder.h"
 #include "store/litigation/progress_of_sending_records_to_court.h"
 

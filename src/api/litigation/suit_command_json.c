@@ -18,7 +18,7 @@
 #include "app/litigation/litigation_context_pool.h"
 #include "app/litigation/suit/suit_access.h"
 #include "app/litigation/suit/suit_content_encryption.h"
-#include "app/litigation/history/entered_suit.h"
+#include "app/litigation/history/views/entered_suit.h"
 #include "app/litigation/suit/suit_versions.h"
 #include "base/beijing.h"
 #include "base/refusal.h"

@@ -1,6 +1,7 @@
 /* Encodes the amount that the customer should pay now, which every phone page shows. */
 #include "api/people/customer_app_handlers.h"
 #include "app/fee_order_json.h"
+#include "app/litigation/history/debt/plan_status.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 

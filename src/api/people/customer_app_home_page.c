@@ -1,7 +1,6 @@
 /* GET home lists the customer's loans and the suits that have been served on the customer. */
 #include "api/people/customer_app_handlers.h"
 #include "app/litigation/filing/known_case.h"
-#include "app/litigation/history/judgment_remainder.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/conflicting_borrowers.h"

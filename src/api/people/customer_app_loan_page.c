@@ -2,7 +2,7 @@
  * and the amount owed today. */
 #include "api/people/customer_app_loan_page.h"
 
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/loan_parties.h"
 #include "app/loan/loan_claim_calculation.h"

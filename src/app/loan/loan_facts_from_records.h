@@ -20,7 +20,7 @@ struct loan_facts {
     struct loan_record_node *list;   /* Owns the memory that `rows` points to. */
     /* If set, calculations give only what a judgment has left open (loan_remainder.h). Owned. */
     struct loan_remainder   *remainder;
-    /* The complaints whose service has made notes due early (history/due_by_complaint.h). Owned. */
+    /* The complaints whose service has made notes due early (course/suit_progress.h). Owned. */
     struct served_complaints served_complaints;
     struct loan_basis        basis; /* Its text is in `basis_text`, or outlives the facts. */
     struct buf               basis_text;

@@ -31,7 +31,7 @@ const char schema_news_mark[] =
     " FROM court_feed UNION ALL SELECT at_ms FROM audit WHERE id = (SELECT max(id) FROM audit)) t;";
 
 /* Copies the cached history of each loan with entries about a judgment, before the new program
- * refreshes it (app/litigation/history/upgrade_mark.h). The copy is encrypted with the loan's key,
+ * refreshes it (history/state/upgrade_mark.h). The copy is encrypted with the loan's key,
  * and so becomes unreadable when the loan is destroyed. seen_record is 0 if a refresh was due.
  *
  * A release that changes the debts of stored cases adds a step with a new table, and names that in

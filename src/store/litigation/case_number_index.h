@@ -1,5 +1,5 @@
 /* Finds the loans whose suits have one case number. The index is derived from the loans' histories,
- * and holds only keyed hashes of the numbers (app/litigation/history/shared_case.h). */
+ * and holds only keyed hashes of the numbers (history/build/shared_case.h). */
 #pragma once
 #include "core/crypto/hash.h"
 #include "litigation/memory_pool.h"

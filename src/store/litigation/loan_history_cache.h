@@ -1,4 +1,4 @@
-/* Caches each loan's history (app/litigation/history/loan_history.h), from which its deadlines are
+/* Caches each loan's history (app/litigation/history/state/history.h), from which its deadlines are
  * calculated. The history is encrypted with the loan's keys, and is refreshed with each check of
  * whether the bank can sue (pre_suit_screening_queue.h). */
 #pragma once

@@ -7,7 +7,7 @@
 
 #include "app/court/quoted_json.h"
 #include "app/form/operative_part_form.h"
-#include "app/litigation/history/operative_part_record.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/operative_part_json.h"
 #include "check.h"
 #include "host/json_ref.h"

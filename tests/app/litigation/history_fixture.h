@@ -1,6 +1,6 @@
 /* Histories for tests, from and to the JSON of loan_history_json.h. */
 #pragma once
-#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/cache/loan_history_json.h"
 #include "host/json_ref.h"
 #include "quoted_json.h"
 

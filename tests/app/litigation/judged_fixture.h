@@ -7,8 +7,8 @@
 #include "app/litigation/judged/judgment_debt_summary.h"
 #include "app/litigation/officer_answers.h"
 #include "app/litigation/sued_fixture.h"
-#include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/suit_decision.h"
 #include "host/json_type_conversions.h"
 
 #define SUIT                                                                                       \

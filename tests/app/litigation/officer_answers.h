@@ -1,7 +1,9 @@
 /* Answers the officer's form for an operative part as its page does (OperativePartForm.vue). No
  * other C test knows the shape of that request. */
 #pragma once
-#include "app/litigation/history/operative_part_from_court.h"
+#include "app/litigation/history/course/operative_part_from_court.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/debt/filed_claim.h"
 #include "app/litigation/judged/enter_judgment_details.h"
 #include "app/litigation/judged/officer_form.h"
 #include "check.h"

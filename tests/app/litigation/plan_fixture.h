@@ -3,6 +3,7 @@
 #include "app/litigation/life_fixture.h"
 #include "app/litigation/settlement/refresh_settlement_status.h"
 #include "app/record/loan_text_encryption.h"
+#include "store/litigation/loan_settlement_row.h"
 
 /* The plan was offered and agreed on `made_on`, and has one instalment. */
 static inline void store_old_plan(const struct litigation_context *l, int64_t loan_id,

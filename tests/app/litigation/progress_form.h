@@ -1,6 +1,6 @@
 /* Completes a test's entry of an event as a person completes the page's form. */
 #pragma once
-#include "app/litigation/history/manual_event_forms.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
 #include "host/json_type_conversions.h"
 
 /* A service came by post, unless the entry names its way. */

@@ -1,6 +1,6 @@
 /* Upgrades the bank of a judged desk, as if an earlier release had written its history. */
 #pragma once
-#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/cache/loan_history_json.h"
 #include "app/litigation/judged_fixture.h"
 #include "app/record/loan_text_encryption.h"
 #include "host/json_text.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "api/ui_action_button.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/build/loan_history.h"
 #include "app/litigation/notice/letter_effect_on_deadlines.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 #include "app/litigation/notice/draft_debtor_letters.h"

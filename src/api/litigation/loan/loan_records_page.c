@@ -7,7 +7,7 @@
 #include "api/litigation/record_edit_actions.h"
 #include "app/audit_note.h"
 #include "app/evidence/export_loan_records.h"
-#include "app/litigation/history/due_by_complaint.h"
+#include "app/litigation/history/views/suit_at_court.h"
 #include "app/litigation/judged/print_recovered_payments.h"
 #include "app/litigation/suit/loan_parties.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"

@@ -1,6 +1,6 @@
 /* Builds the stage 执行和解: the typed terms, and how far each instalment is paid. */
 #include "api/litigation/progress/post_judgment_stage_views.h"
-#include "app/litigation/history/enforcement_agreement.h"
+#include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/judged/agreement_entry.h"
 #include "host/json_object_builder.h"
 

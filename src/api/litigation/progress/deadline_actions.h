@@ -2,7 +2,7 @@
  * is one deadline. All JSON results are new references. */
 #pragma once
 #include "app/litigation/deadline/loan_deadlines.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/acts/manual_entries.h"
 #include "store/people/user_account.h"
 
 struct deadline_action_context {

@@ -2,7 +2,7 @@
  * identity number. JSON results are new references, or NULL if out of memory. */
 #pragma once
 #include "api/litigation/progress/deadline_actions.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/lists/todo_list.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 

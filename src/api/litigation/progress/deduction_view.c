@@ -1,5 +1,6 @@
 #include "api/litigation/progress/deduction_view.h"
 
+#include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/judged/deduction_question.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"

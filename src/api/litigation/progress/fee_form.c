@@ -3,9 +3,11 @@
 #include <string.h>
 
 #include "api/ui_action_button.h"
-#include "app/litigation/history/case_identity.h"
-#include "app/litigation/history/manual_loan_events.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
+#include "app/litigation/history/build/case_identity.h"
+#include "app/litigation/history/course/court_fee_payments.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "litigation/court_fee.h"

@@ -1,7 +1,7 @@
 /* Proposes the sums on the forms for a fee notice and its payment. */
 #pragma once
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
-#include "app/litigation/history/manual_event_forms.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
 
 /* Tells the page when entered_fee_check demands an optional field. Other forms stay as they are. */
 void    fee_form_mark_needed_fields(const struct manual_entry_form *form, json_t *fields);

@@ -1,6 +1,9 @@
 #include "api/litigation/progress/judgment_debt_view.h"
 
-#include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/debt/debt_json.h"
+#include "app/litigation/history/debt/filed_claim.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
 #include "host/json_object_builder.h"
 
 #define PUT_FEN(name, fen)        PUT(name, money_of_fen(fen))

@@ -1,6 +1,7 @@
 #include "api/litigation/progress/later_debt_route.h"
 
-#include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/litigation_context_pool.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/beijing.h"

@@ -2,7 +2,6 @@
  * data/api/pages/bank/judged.json): money recovered, enforcement, appeal and judgment. */
 #pragma once
 #include "api/ui_action_button.h"
-#include "app/litigation/history/confirmed_balance.h"
 #include "app/litigation/judged/judgment_forms.h"
 #include "app/litigation/deadline/loan_deadlines.h"
 #include "store/people/user_account.h"

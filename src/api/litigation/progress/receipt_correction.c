@@ -5,7 +5,8 @@
 
 #include "api/ui_action_button.h"
 #include "app/form/input_form.h"
-#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "base/refusal.h"

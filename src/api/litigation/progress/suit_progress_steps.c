@@ -4,9 +4,9 @@
 
 #include "app/docket_text.h"
 #include "app/litigation/filing/filing_encryption.h"
-#include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/loan_history.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/operative_part_json.h"
 #include "base/beijing.h"
 #include "host/json_object_builder.h"

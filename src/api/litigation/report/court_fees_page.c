@@ -5,6 +5,7 @@
 #include "api/table_export.h"
 #include "app/audit_note.h"
 #include "app/form/input_form.h"
+#include "app/litigation/history/course/court_fee_payments.h"
 #include "app/litigation/report/enter_court_fee_payment.h"
 #include "base/beijing.h"
 #include "base/refusal.h"

@@ -7,7 +7,7 @@
 #include "api/litigation/report/report_url_parameters.h"
 #include "api/litigation/suit_list_page.h"
 #include "app/audit_note.h"
-#include "app/litigation/history/unknown_days.h"
+#include "app/litigation/history/course/unknown_days.h"
 #include "app/litigation/report/suit_report_totals.h"
 #include "base/beijing.h"
 #include "base/refusal.h"

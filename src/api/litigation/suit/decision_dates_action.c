@@ -1,5 +1,6 @@
 #include "api/litigation/suit/decision_dates_action.h"
 
+#include "app/litigation/history/course/suit_decision.h"
 #include "host/json_object_builder.h"
 
 static struct ui_action_button with_form(struct ui_action_button    button,

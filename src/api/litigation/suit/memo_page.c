@@ -6,6 +6,8 @@
 #include "api/ui_action_button.h"
 #include "app/audit_note.h"
 #include "app/form/input_form.h"
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/build/loan_history.h"
 #include "app/litigation/import/case_export.h"
 #include "app/litigation/lists/memo_cache.h"
 #include "app/litigation/litigation_context_pool.h"

@@ -3,9 +3,12 @@
 #include <string.h>
 
 #include "api/litigation/suit/decision_dates_action.h"
-#include "app/litigation/history/manual_loan_events.h"
-#include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unknown_days.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
+#include "app/litigation/history/course/entry_parser.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/course/unknown_days.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"

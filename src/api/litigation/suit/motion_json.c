@@ -5,7 +5,7 @@
 #include "api/litigation/document_seal_status_json.h"
 #include "api/litigation/suit/missing_day_action.h"
 #include "api/ui_action_button.h"
-#include "app/litigation/history/court_fee_payments.h"
+#include "app/litigation/history/course/court_fee_payments.h"
 #include "app/litigation/motion/kinds/court_case_file.h"
 #include "app/litigation/motion/kinds/enforcement_claim.h"
 #include "app/litigation/motion/motion_warnings.h"

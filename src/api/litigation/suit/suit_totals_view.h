@@ -1,8 +1,8 @@
-/* The totals and the write-off of a suit that is at court (history/suit_totals.h), as the case's
+/* The totals and the write-off of a suit that is at court (settle/suit_totals.h), as the case's
  * page shows and takes them. */
 #pragma once
 #include "app/evidence/enter_record_by_hand.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
 
 struct suit_totals_view {
     struct manual_record_context  by;

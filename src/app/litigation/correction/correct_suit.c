@@ -5,7 +5,7 @@
 #include "app/litigation/correction/collateral_form.h"
 #include "app/litigation/correction/suit_correction_builder.h"
 #include "app/litigation/draft/shrink_oversized_evidence_file.h"
-#include "app/litigation/history/suit_at_court.h"
+#include "app/litigation/history/views/suit_at_court.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/loan/loan_paper.h"

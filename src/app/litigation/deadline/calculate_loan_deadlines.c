@@ -1,16 +1,16 @@
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 
 #include "app/litigation/deadline/needless_freezes.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/court_fee_payments.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/loan_debt.h"
 #include <stdlib.h>
 #include <string.h>
 
 #include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/deadline/enforcement_progress.h"
 #include "app/litigation/deadline/fee_refund_deadlines.h"
-#include "app/litigation/history/court_fee_payments.h"
-#include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/loan_debt.h"
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"

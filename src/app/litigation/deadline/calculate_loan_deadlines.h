@@ -3,7 +3,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
 #include "litigation/deadline/deadline_calculation.h"
 
 /* One deadline of a loan, with its dates, display names and whatever staff have entered about it.

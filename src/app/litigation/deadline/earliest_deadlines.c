@@ -1,9 +1,8 @@
 #include "app/litigation/deadline/earliest_deadlines.h"
 
-#include "app/litigation/history/day_range.h"
-#include "app/litigation/history/presumed_effect.h"
-#include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unknown_days.h"
+#include "app/litigation/history/course/presumed_effect.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/course/unknown_days.h"
 
 #define ON_ENFORCING (ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED))
 

@@ -1,4 +1,4 @@
-/* The deadlines that rest on an unknown day (history/unknown_days.h). The bank's own run from the
+/* The deadlines that rest on an unknown day (course/unknown_days.h). The bank's own run from the
  * earliest possible day, are marked, and stay when they have passed. Others' are left out. */
 #pragma once
 #include "app/litigation/deadline/calculate_loan_deadlines.h"

@@ -2,10 +2,9 @@
 
 #include <string.h>
 
-#include "app/litigation/history/unknown_days.h"
-#include "app/litigation/history/enforcement_measure.h"
-#include "app/litigation/history/money_received_for_suit.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/enforcement_measure.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/course/unknown_days.h"
 #include "base/wiped_buf.h"
 #include "litigation/deadline/procedural_deadlines.h"
 

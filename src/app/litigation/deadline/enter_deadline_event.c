@@ -3,7 +3,16 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/history/shared_case.h"
+#include "app/litigation/history/acts/hand_in.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
+#include "app/litigation/history/course/case_members.h"
+#include "app/litigation/history/course/entered_service.h"
+#include "app/litigation/history/course/entry_parser.h"
+#include "app/litigation/history/course/received_decision.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/views/entered_suit.h"
 #include "app/litigation/deadline/entered_appeal_paper.h"
 #include "app/litigation/deadline/entered_case_number.h"
 #include "app/litigation/deadline/entered_fee.h"
@@ -11,14 +20,9 @@
 #include "app/litigation/deadline/repeated_fee.h"
 #include "app/litigation/deadline/validate_manual_event.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
-#include "app/litigation/history/suit_judgment_state.h"
 #include "app/form/input_form.h"
-#include "app/litigation/history/received_decision.h"
-#include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/party_named_in_record.h"
-#include "app/litigation/history/entered_suit.h"
-#include "app/litigation/history/hand_in.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -27,7 +31,6 @@
 #include "store/evidence/audit.h"
 #include "store/litigation/suit_table.h"
 #include "store/litigation/rights_waiver_request.h"
-#include "app/litigation/history/entered_service.h"
 
 #define DECIDED_MEANWHILE "本项已由他人办理：请刷新页面"
 

@@ -20,7 +20,7 @@ struct deadline_action_request {
     const struct loan_deadlines     *deadlines;
     const json_t                    *input; /* the user's input; its fields depend on the action */
     struct bytes                     scan;  /* the scanned proof; empty if there is none */
-    /* The version that an entry of a hand-in names (history/hand_in.h), or 0. */
+    /* The version that an entry of a hand-in names (acts/hand_in.h), or 0. */
     uint64_t                         handed_in_version;
     /* Needed to enter a case number or a fee notice, which are compared with other loans. */
     const struct litigation_context *litigation;

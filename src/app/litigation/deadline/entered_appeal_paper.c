@@ -1,7 +1,9 @@
 #include "app/litigation/deadline/entered_appeal_paper.h"
 
 #include "app/form/paper_reasons.h"
-#include "app/litigation/history/court_reported_appeal.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
+#include "app/litigation/history/course/suit_decision.h"
 #include "host/json_type_conversions.h"
 
 static enum gz_err read_proof(const struct deadline_action_request *x, struct expected_paper step,

@@ -3,8 +3,12 @@
 #include <string.h>
 
 #include "app/decision_paper.h"
-#include "app/litigation/history/shared_case.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/build/case_identity.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/case_members.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"

@@ -3,8 +3,11 @@
 #include <string.h>
 
 #include "app/litigation/deadline/entered_case_number.h"
-#include "app/litigation/history/case_identity.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
+#include "app/litigation/history/build/case_identity.h"
+#include "app/litigation/history/course/court_fee_payments.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
 #include "litigation/court_fee.h"

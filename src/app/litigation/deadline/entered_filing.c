@@ -2,8 +2,11 @@
 
 #include <string.h>
 
-#include "app/litigation/history/hand_in.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
+#include "app/litigation/history/course/entry_parser.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/views/entered_suit.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/suit_progress.h"
 
 static const struct deadline_wording overpaid_wording = {
     "refund", "多缴诉讼费的退费期限", .required_action = "申请退还多缴的诉讼费，提交收款账户",

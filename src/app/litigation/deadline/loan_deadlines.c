@@ -2,7 +2,9 @@
 
 #include <string.h>
 
-#include "app/litigation/history/presumed_effect.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/presumed_effect.h"
 #include "app/loan/loan_access_scope.h"
 #include "store/evidence/matter.h"
 

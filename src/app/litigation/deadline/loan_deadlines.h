@@ -1,8 +1,9 @@
 /* Loads a loan together with its deadlines and the related events that staff have entered by
  * hand. */
 #pragma once
-#include "app/litigation/history/manual_loan_events.h"
+#include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/litigation_context.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/loan/loan_facts_from_records.h"
 #include "compliance/permission_table.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"

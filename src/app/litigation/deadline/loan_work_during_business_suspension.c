@@ -1,6 +1,7 @@
 #include "app/litigation/deadline/loan_work_during_business_suspension.h"
 
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
+#include "app/litigation/history/build/loan_history.h"
 #include "base/beijing.h"
 #include "store/litigation/suit_table.h"
 

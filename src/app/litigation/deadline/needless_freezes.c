@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/history/finished_suits.h"
+#include "app/litigation/history/build/finished_suits.h"
 
 static const struct deadline_wording lifting = {
     "renew", "保全", .required_action = "申请解除查封、冻结",

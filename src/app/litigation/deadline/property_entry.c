@@ -2,9 +2,10 @@
 
 #include <string.h>
 
-#include "app/litigation/history/enforcement_measure.h"
-#include "app/litigation/history/property_auction.h"
-#include "app/litigation/history/property_forms.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
+#include "app/litigation/history/course/enforcement_measure.h"
+#include "app/litigation/history/course/entry_parser.h"
+#include "app/litigation/history/settle/property_rows.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"

@@ -1,11 +1,11 @@
-/* Lets staff add to a loan's property (history/case_property.h): a thing's value, the outcome of
+/* Lets staff add to a loan's property (state/case_property.h): a thing's value, the outcome of
  * its auction, or that two rows are one thing. revoke_manual_loan_event takes such an entry back.
  */
 #pragma once
 #include "app/litigation/deadline/enter_deadline_event.h"
-#include "app/litigation/history/case_property.h"
+#include "app/litigation/history/state/case_property.h"
 
-/* The input's `event` names a form of history/property_forms.h, and `thing` is a row's key.
+/* The input's `event` names a form of manual_event_forms.h, and `thing` is a row's key.
  * `same_as` is the other row's label. */
 enum gz_err property_entry_enter(struct deadline_action_request *x);
 

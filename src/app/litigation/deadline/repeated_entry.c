@@ -1,5 +1,6 @@
 #include "app/litigation/deadline/repeated_entry.h"
 
+#include "app/litigation/history/course/entry_parser.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"

@@ -3,7 +3,8 @@
 #include <string.h>
 
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/suit/loan_obligations.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/rebuild_suit_from_filing.h"

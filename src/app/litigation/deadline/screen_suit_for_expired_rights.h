@@ -1,7 +1,7 @@
 /* Checks whether the rights that a suit claims have expired, using the deadlines calculated from
  * the loan's whole history. The check is repeated at drafting, approval and filing. */
 #pragma once
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
 #include "app/litigation/litigation_context.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/litigation/screening_results.h"

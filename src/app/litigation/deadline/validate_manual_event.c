@@ -2,12 +2,12 @@
 
 #include <string.h>
 
-#include "app/litigation/history/enforcement_measure.h"
-#include "app/litigation/history/manual_event_forms.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
+#include "app/litigation/history/course/enforcement_measure.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "base/refusal.h"
-#include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/court_reported_appeal.h"
+#include "litigation/suit_draft_state.h"
 
 struct entered_event_check_context {
     const struct loan_history *history;

@@ -1,7 +1,7 @@
 /* Checks that an event which staff have entered by hand, such as a filing or a fee payment, is
  * consistent with the loan's history. */
 #pragma once
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
 
 enum { ENTERED_YEARS_AHEAD_MAX = 20 };
 

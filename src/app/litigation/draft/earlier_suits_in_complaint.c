@@ -2,9 +2,8 @@
 
 #include <string.h>
 
-#include "app/litigation/history/judgment_remainder.h"
-#include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/earlier_suit_on_loan.h"

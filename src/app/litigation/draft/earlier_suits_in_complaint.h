@@ -4,7 +4,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
 #include "base/err.h"
 
 /* Lists in the suit's field `earlier` the loan's earlier suits that ended without a judgment, if

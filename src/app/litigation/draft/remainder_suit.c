@@ -1,8 +1,9 @@
 #include "app/litigation/draft/remainder_suit.h"
 
 #include "app/evidence/enter_record_by_hand.h"
-#include "app/litigation/history/due_by_complaint.h"
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/views/suit_at_court.h"
 #include "base/wiped_buf.h"
 #include "litigation/judged/continued_claim.h"
 #include "litigation/loan_claim_calculation.h"

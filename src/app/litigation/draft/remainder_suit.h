@@ -1,8 +1,10 @@
 /* A new suit for the principal that a judgment has left open (judgment_remainder.h). */
 #pragma once
-#include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/history/state/history.h"
+#include "app/litigation/litigation_context.h"
 #include "app/litigation/screening_results.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
+#include "litigation/loan/loan_claim.h"
 #include "store/litigation/suit_table.h"
 
 /* Makes every calculation from `f` give the remainder alone, if the loan has one and `suit` is not

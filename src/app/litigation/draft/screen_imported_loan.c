@@ -1,6 +1,5 @@
 #include "app/litigation/draft/screen_imported_loan.h"
 
-#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/settings/contract_title.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/books_claim.h"

@@ -2,10 +2,11 @@
  * records and the contract, and looks for earlier suits, missing data, and claims that are not yet
  * due or have expired. Each result has a reason and a remedy. */
 #pragma once
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
 #include "app/litigation/litigation_context.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/screening_results.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
 
 struct screened_loan {
     struct loan_facts facts;

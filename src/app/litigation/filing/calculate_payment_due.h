@@ -1,7 +1,7 @@
 /* Calculates how much a borrower or guarantor must pay, and by when. Does no I/O. Amounts are in
  * fen, and a date with the year 0 is unknown. payment_instructions.h gathers the inputs. */
 #pragma once
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/debt/loan_debt.h"
 #include "app/loan/customer_loan_summary.h"
 
 enum payment_due_kind {

@@ -2,7 +2,10 @@
 
 #include <string.h>
 
-#include "app/litigation/history/omitted_delay.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/omitted_delay.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/conflicting_borrowers.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
-#include "app/litigation/history/docket_to_history_events.h"
+#include "app/litigation/history/gather/docket_to_history_events.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "litigation/case/ruling_status_for_party.h"

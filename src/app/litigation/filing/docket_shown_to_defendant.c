@@ -2,9 +2,9 @@
 
 #include <string.h>
 
-#include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/suit_progress.h"
-#include "app/litigation/history/unknown_days.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "base/beijing.h"
 #include "litigation/case/service.h"
 #include "litigation/remand_for_retrial.h"

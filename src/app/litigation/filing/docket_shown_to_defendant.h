@@ -1,7 +1,7 @@
 /* Builds the docket that a defendant's pages use: the court's entries, plus the steps that bank
  * staff have entered manually and that count in the loan's history. */
 #pragma once
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
 #include "app/litigation/suit/suit_as_filed.h"
 
 /* Adds the procedural steps that staff have entered to the docket that a defendant sees. The bank's

@@ -21,7 +21,7 @@
 #include "app/litigation/filing/filings_known_only_to_court.h"
 #include "app/litigation/filing/hand_in_repair.h"
 #include "app/litigation/filing/requested_changes_to_draft.h"
-#include "app/litigation/history/suit_at_court.h"
+#include "app/litigation/history/views/suit_at_court.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_evidence_list.h"

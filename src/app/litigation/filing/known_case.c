@@ -1,8 +1,9 @@
 #include "app/litigation/filing/known_case.h"
 
 #include "app/litigation/filing/suit_served_on_defendant.h"
-#include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/suit/loan_parties.h"
 #include "base/case_number.h"
 

@@ -1,7 +1,8 @@
 /* What a customer may learn of an imported case. The bank has none of its papers, so he learns only
  * its court and number. */
 #pragma once
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
+#include "app/litigation/litigation_context.h"
 #include "app/loan/loan_party_roles.h"
 
 /* Sets *out to the newest imported case that the person already knows of as its defendant, or to

@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "app/litigation/filing/sheet_days.h"
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/build/loan_history.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "host/host.h"

@@ -2,10 +2,13 @@
 
 #include <string.h>
 
-#include "app/litigation/history/enforcement_agreement.h"
-#include "app/litigation/history/omitted_delay.h"
-#include "app/litigation/history/operative_part_from_court.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/operative_part_from_court.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/omitted_delay.h"
+#include "app/litigation/history/debt/plan_status.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/conflicting_borrowers.h"
 #include "app/record/intake_closed.h"

@@ -1,13 +1,13 @@
 #include "app/litigation/filing/sheet_days.h"
 
 #include "app/evidence/enter_record_by_hand.h"
-#include "app/litigation/history/confirmed_balance.h"
-#include "app/litigation/history/debt_json.h"
-#include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/debt_json.h"
 #include "app/loan/loan_access_scope.h"
 #include "document/imported_record.h"
 #include "litigation/loan/loan_record_fields.h"
+#include "store/litigation/suit_table.h"
 
 static int32_t day_in_field(const struct loan_facts *f, const struct voucher_record *r,
                             const char *field)

@@ -1,6 +1,7 @@
 /* Derives from a loan's records in which sheets it has stood (lacking_loan.h). */
 #pragma once
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
+#include "app/litigation/litigation_context.h"
 #include "store/people/sheet_presence.h"
 
 /* A balance as a record states it: of one note, or of an imported case. */

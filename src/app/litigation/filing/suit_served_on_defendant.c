@@ -5,7 +5,7 @@
 
 #include "app/litigation/filing/docket_shown_to_defendant.h"
 #include "app/litigation/filing/case_updates_for_defendant.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/suit/filing_encryption.h"
 #include "app/litigation/suit/suit_content_encryption.h"
 #include "app/litigation/suit/suit_versions.h"

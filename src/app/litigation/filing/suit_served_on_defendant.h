@@ -6,7 +6,7 @@
 #include "app/bank.h"
 #include "app/docket_decoding.h"
 #include "app/litigation/filing/defendant_deadlines.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
 #include "app/litigation/suit/suit_as_filed.h"
 #include "app/loan/loan_party_roles.h"
 #include "store/litigation/filing.h"

@@ -1,6 +1,7 @@
 #include "app/litigation/import/balance_row.h"
 
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/import/balance_column.h"
 #include "app/litigation/import/equal_balances.h"
 #include "app/litigation/import/import_records.h"

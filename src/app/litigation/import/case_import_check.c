@@ -1,6 +1,7 @@
 #include "app/litigation/import/case_import_check.h"
 
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/import/balance_row.h"
 #include "app/litigation/import/case_export.h"
 #include "app/litigation/import/case_gap.h"

@@ -1,8 +1,8 @@
 /* The import of cases (import_kind.h). An item is one row. */
 #include <stdio.h>
 
-#include "app/litigation/history/case_identity.h"
-#include "app/litigation/history/entered_suit.h"
+#include "app/litigation/history/build/case_identity.h"
+#include "app/litigation/history/views/entered_suit.h"
 #include "app/litigation/import/balance_row.h"
 #include "app/litigation/import/case_number_check.h"
 #include "app/litigation/import/import_outcome.h"

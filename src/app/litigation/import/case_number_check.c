@@ -1,7 +1,8 @@
 #include "app/litigation/import/case_number_check.h"
 
-#include "app/litigation/history/case_identity.h"
-#include "app/litigation/history/shared_case.h"
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/build/case_identity.h"
+#include "app/litigation/history/build/loan_history.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"

@@ -1,6 +1,7 @@
 #include "app/litigation/import/case_revision.h"
 
-#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/course/confirmed_balance.h"
+#include "app/litigation/history/state/debt_stop.h"
 #include "app/litigation/import/case_list_revision.h"
 #include "app/litigation/import/case_rules.h"
 #include "app/litigation/import/import_sheet.h"

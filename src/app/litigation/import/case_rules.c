@@ -1,6 +1,6 @@
 #include "app/litigation/import/case_rules.h"
 
-#include "app/litigation/history/manual_event_forms.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
 #include <stdlib.h>
 #include <string.h>
 

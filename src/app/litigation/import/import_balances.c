@@ -1,6 +1,7 @@
 #include "app/litigation/import/import_balances.h"
 
-#include "app/litigation/history/case_balances.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/debt/case_balances.h"
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/import_records.h"
 #include "app/record/mistaken_status.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "app/evidence/enter_record_by_hand.h"
-#include "app/litigation/history/entered_suit.h"
+#include "litigation/import_source.h"
 
 #define DIGITS "0123456789"
 

@@ -2,7 +2,9 @@
 
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/draft/draft_forecast.h"
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/state/debt_stop.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "litigation/loan/balance_cause.h"

@@ -3,10 +3,12 @@
 #include <stdio.h>
 
 #include "app/evidence/enter_record_by_hand.h"
-#include "app/litigation/history/debt_json.h"
-#include "app/litigation/history/confirmed_balance.h"
-#include "app/litigation/history/decision_paper_name.h"
-#include "app/litigation/history/unknown_days.h"
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
+#include "app/litigation/history/course/confirmed_balance.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/debt/debt_json.h"
 #include "base/wiped_buf.h"
 
 #define TEXT(value) w->c->values[value]

@@ -3,8 +3,9 @@
 #include <stdlib.h>
 
 #include "app/litigation/filing/lacking_loan.h"
-#include "app/litigation/history/confirmed_balance.h"
-#include "app/litigation/history/shared_case.h"
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/import/balance_column.h"
 #include "app/litigation/import/balance_row.h"
 #include "app/litigation/import/import_records.h"

@@ -1,7 +1,8 @@
 #include "app/litigation/import/ledger_parties.h"
 
-#include "app/litigation/history/liable_parties_and_collateral.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/litigation/suit/suit_parties_from_records.h"
 #include "base/heap_cleanup.h"

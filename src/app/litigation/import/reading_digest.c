@@ -1,6 +1,6 @@
 #include "app/litigation/import/reading_digest.h"
 
-#include "app/litigation/history/agreed_repayment_plan.h"
+#include "app/litigation/history/acts/repayment_settlement_store.h"
 #include "app/litigation/lists/loan_screening_job.h"
 #include "app/litigation/lists/reassign_suits.h"
 #include "app/people/known_branches.h"

@@ -1,7 +1,8 @@
 /* A suit that is already there, as a row of a sheet would state it, with who set each value. An
  * import compares its rows with this, and the list's export writes it. */
 #pragma once
-#include "app/litigation/history/manual_loan_events.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/state/history.h"
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/imported_steps.h"
 #include "store/litigation/suit_table.h"

@@ -1,6 +1,7 @@
 #include "app/litigation/judged/agreement_entry.h"
 
-#include "app/litigation/history/enforcement_agreement.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/debt/plan_status.h"
 #include "app/operative_part_fields.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"

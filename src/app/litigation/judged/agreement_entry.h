@@ -1,4 +1,4 @@
-/* The act that enters the terms of an 执行和解 from its paper (enforcement_agreement.h). Storage
+/* The act that enters the terms of an 执行和解 from its paper (plan_status.h). Storage
  * and errors are those of enter_judgment_details.h. */
 #pragma once
 #include "app/litigation/judged/enter_judgment_details.h"

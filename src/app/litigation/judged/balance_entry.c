@@ -1,7 +1,10 @@
 #include "app/litigation/judged/balance_entry.h"
 
-#include "app/litigation/history/judged_contract.h"
-#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/course/confirmed_balance.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/settle/judged_contract.h"
 #include "base/chinese_date.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"

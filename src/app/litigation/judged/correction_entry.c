@@ -1,7 +1,8 @@
 #include "app/litigation/judged/correction_entry.h"
 
 #include "app/decision_paper.h"
-#include "app/litigation/history/later_papers.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/course/paper_doubts.h"
 #include "base/chinese_date.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"

@@ -1,5 +1,5 @@
 /* An officer enters a correcting ruling (补正裁定) that the court has not reported, with its paper.
- * It stops the sum like a reported one (later_papers.h), and changes no last day. */
+ * It stops the sum like a reported one (paper_doubts.h), and changes no last day. */
 #pragma once
 #include "app/litigation/judged/enter_judgment_details.h"
 

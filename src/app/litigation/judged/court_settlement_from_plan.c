@@ -1,3 +1,7 @@
+#include "app/litigation/history/acts/repayment_settlement_store.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/judged/court_settlement_from_plan.h"
 
 /* Replaces the complaint's interest with that of the plan's notes on its cut-off day. */

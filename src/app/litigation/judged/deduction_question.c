@@ -3,6 +3,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/settle/booked_payments.h"
+#include "app/litigation/history/settle/payment_places.h"
+#include "app/litigation/history/state/upgrade_mark.h"
 #include "app/operative_part_json.h"
 #include "app/placements_json.h"
 #include "base/chinese_date.h"

@@ -1,8 +1,7 @@
-/* The one question about deducted payments (history/payment_places.h). The form for an operative
+/* The one question about deducted payments (settle/payment_places.h). The form for an operative
  * part asks it where the sums differ from the claim, and the case's page asks it about later
  * bookings. */
 #pragma once
-#include "app/litigation/history/payment_places.h"
 #include "app/litigation/judged/enter_judgment_details.h"
 
 #define DEDUCTION_NEEDS_REVIEWER "起诉或核定余额时应已计入的还款，须由复核人确认"

@@ -1,7 +1,8 @@
 #include "app/litigation/judged/enforcement_requests.h"
 
 #include "app/interest_period_words.h"
-#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/course/confirmed_balance.h"
+#include "app/litigation/history/debt/stopped_debt.h"
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"

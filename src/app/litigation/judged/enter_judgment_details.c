@@ -3,9 +3,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/history/judgment_remainder.h"
-#include "app/litigation/history/operative_part_from_court.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/course/operative_part_from_court.h"
+#include "app/litigation/history/course/paper_doubts.h"
+#include "app/litigation/history/course/received_decision.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/judged/officer_form.h"
 #include "app/litigation/judged/parse_operative_part_form.h"
 #include "base/refusal.h"

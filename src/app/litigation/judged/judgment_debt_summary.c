@@ -2,10 +2,12 @@
 
 #include <string.h>
 
-#include "app/litigation/history/decision_paper_name.h"
-#include "app/litigation/history/operative_part_from_court.h"
-#include "app/litigation/history/unknown_days.h"
-#include "app/litigation/history/payment_places.h"
+#include "app/litigation/history/course/operative_part_from_court.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/unknown_days.h"
+#include "app/litigation/history/debt/filed_claim.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/stopped_debt.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/judged/court_settlement_from_plan.h"
 #include "app/litigation/judged/open_priorities.h"

@@ -1,9 +1,8 @@
 /* What a judgment or a settlement in court has awarded the bank, what was received since, and what
  * is still owed on one day (loan_debt.h). Amounts are in fen. A date in the year 0 is absent. */
 #pragma once
-#include "app/litigation/history/money_received_for_suit.h"
-#include "app/litigation/history/stopped_debt.h"
-#include "app/litigation/history/filed_claim.h"
+#include "app/litigation/history/debt/filed_claim.h"
+#include "app/litigation/history/debt/loan_debt.h"
 
 struct judgment_debtor {
     struct liable_party judged;
@@ -36,7 +35,7 @@ struct judgment_debt_summary {
     unsigned                      unknown_days; /* not to be shown (unknown_days.h) */
     /* The kind of decision: a judgment, unless it is known to be a court settlement. */
     enum decision_document_kind   decision_kind;
-    const char                   *paper_name; /* decision_paper_name.h */
+    const char                   *paper_name; /* suit_decision.h */
     bool                          is_decided_on_appeal;
     bool                          lacks_decision; /* The suit has only a confirmed balance. */
     struct filed_claim            claim;

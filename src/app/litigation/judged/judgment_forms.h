@@ -4,7 +4,7 @@
 #include <jansson.h>
 
 #include "app/form/operative_part_form.h"
-#include "app/litigation/history/received_decision.h"
+#include "app/litigation/history/course/received_decision.h"
 #include "app/litigation/judged/judgment_debt_summary.h"
 
 enum { JUDGED_LINE_MAX = 500 /* characters in one text field */ };

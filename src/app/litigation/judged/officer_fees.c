@@ -1,6 +1,7 @@
 #include "app/litigation/judged/officer_fees.h"
 
-#include "app/litigation/history/case_identity.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/build/case_identity.h"
 #include "host/json_type_conversions.h"
 
 struct advanced_fees officer_fees_advanced(const struct decided_suit_context *s, int32_t decided_on)

@@ -2,9 +2,14 @@
 
 #include <stdio.h>
 
-#include "app/litigation/history/confirmed_balance.h"
-#include "app/litigation/history/operative_part_from_court.h"
-#include "app/litigation/history/paper_doubts.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/course/confirmed_balance.h"
+#include "app/litigation/history/course/operative_part_from_court.h"
+#include "app/litigation/history/course/paper_doubts.h"
+#include "app/litigation/history/course/received_decision.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/debt/claim_beside_paper.h"
+#include "app/litigation/history/debt/filed_claim.h"
 #include "app/litigation/judged/officer_fees.h"
 #include "app/litigation/judged/parse_operative_part_form.h"
 #include "base/refusal.h"

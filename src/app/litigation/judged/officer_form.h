@@ -1,7 +1,7 @@
 /* The officer's form for an operative part. It is the judge's form (app/form/paper_form.h), with
  * the bank's claim and the paper that the bank holds. */
 #pragma once
-#include "app/litigation/history/claim_beside_paper.h"
+#include "app/litigation/history/debt/claim_beside_paper.h"
 #include "app/litigation/judged/judgment_forms.h"
 
 /* It points into itself, so it must not be copied. */

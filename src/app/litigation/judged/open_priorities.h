@@ -2,7 +2,7 @@
  * confirmed balances leave such items. Their priority (优先受偿权) is unknown, and not refused.
  * LAW 民法典#410 */
 #pragma once
-#include "app/litigation/history/filed_claim.h"
+#include "app/litigation/history/debt/filed_claim.h"
 
 /* `item` counts from 1, in the order of the complaint. */
 bool open_priorities_include(const struct filed_claim *claim, const struct operative_part *p,

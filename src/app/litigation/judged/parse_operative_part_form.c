@@ -1,14 +1,17 @@
 #include "app/litigation/judged/parse_operative_part_form.h"
 
 #include "app/form/unstated_priority.h"
-#include "app/litigation/history/operative_part_from_court.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/course/operative_part_from_court.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/filed_claim.h"
 #include "app/litigation/judged/deduction_question.h"
 #include "app/operative_part_fields.h"
 #include "app/placements_json.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_type_conversions.h"
+#include "litigation/judged/contract_interest.h"
 
 static bool calls_priority_unstated(const struct filed_claim *claim, const json_t *request)
 {

@@ -1,6 +1,9 @@
 #include "app/litigation/judged/print_recovered_payments.h"
 
-#include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/debt/debt_json.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "base/wiped_buf.h"
 #include "document/page_text.h"

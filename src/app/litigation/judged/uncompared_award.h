@@ -1,6 +1,6 @@
 /* What cannot be held against the claim is neither a full win nor a partial one. */
 #pragma once
-#include "app/litigation/history/filed_claim.h"
+#include "app/litigation/history/debt/filed_claim.h"
 
 /* The complaint claims the penalty rate from its service, whose day is unknown, and the part would
  * award less than that if the service was early. */

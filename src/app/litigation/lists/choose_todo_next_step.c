@@ -1,3 +1,4 @@
+#include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/lists/choose_todo_next_step.h"
 
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 #include "app/litigation/lists/court_fee_status.h"
 
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/court_fee_payments.h"
+#include "app/litigation/history/course/suit_progress.h"
 
 const struct fee_refund_cause_texts refund_wording[] = {
 #define REFUND_CAUSE_WORDING(constant, name, says) {name, says},

@@ -14,7 +14,7 @@ struct court_fee_status {
     int64_t     unpaid;
     /* That and the rest of the entered notices. 0 if any open notice has no known sum. */
     int64_t     to_pay;
-    /* The date of a notice that noticed_fees.h does not list, while part of its fee is unpaid. */
+    /* The date of a notice that is not listed (fee_state.h), while part of its fee is unpaid. */
     struct date notice_on;
     /* The deadline for paying, until the court confirms that it has the whole fee. */
     struct date pay_by;

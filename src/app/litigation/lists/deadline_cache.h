@@ -6,7 +6,7 @@
 
 #include "app/bank.h"
 #include "app/litigation/lists/suit_report_figures.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/acts/repayment_settlement_store.h"
 #include "base/date.h"
 #include "compliance/permission_table.h"
 #include "litigation/case/case_status.h"

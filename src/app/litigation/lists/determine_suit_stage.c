@@ -1,9 +1,10 @@
 #include "app/litigation/lists/determine_suit_stage.h"
 
 #include "app/litigation/draft/validate_suit_documents.h"
-#include "app/litigation/history/loan_debt.h"
-#include "app/litigation/history/omitted_delay.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/omitted_delay.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 

@@ -2,7 +2,6 @@
 #pragma once
 #include "app/docket_decoding.h"
 #include "app/litigation/lists/suit_court_status.h"
-#include "app/litigation/history/loan_history.h"
 #include "store/litigation/suit_table.h"
 
 /* Determines the suit's stage on `day`, from the loan's history as of that day. For a suit that is

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "app/litigation/lists/suit_report_figures.h"
-#include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/deadline/enforcement_progress.h"
-#include "app/litigation/history/suit_progress.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"

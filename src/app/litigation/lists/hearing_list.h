@@ -3,7 +3,6 @@
  * shown only their place and time. */
 #pragma once
 #include "app/litigation/lists/deadline_cache.h"
-#include "app/litigation/history/loan_history.h"
 #include "litigation/hearing_conflict.h"
 #include "store/litigation/hearing_goer.h"
 

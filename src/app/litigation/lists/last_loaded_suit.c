@@ -1,5 +1,7 @@
 #include "app/litigation/lists/last_loaded_suit.h"
 
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/build/loan_history.h"
 #include "base/beijing.h"
 #include "host/host.h"
 

@@ -1,7 +1,9 @@
 /* The last suit whose summary was built, still decrypted, with its loan's records and history once
  * something has needed them. The summary and the loan's screening thus build that history once. */
 #pragma once
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
+#include "app/litigation/litigation_context.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
 #include "store/litigation/suit_table.h"
 
 /* {0} holds no suit. */

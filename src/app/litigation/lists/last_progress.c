@@ -2,10 +2,8 @@
 
 #include <string.h>
 
-#include "app/litigation/history/enforcement_measure.h"
-#include "app/litigation/history/hearing_order.h"
-#include "app/litigation/history/money_received_for_suit.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/enforcement_measure.h"
+#include "app/litigation/history/course/suit_progress.h"
 
 /* In the order of a suit, which decides between the events of one day. */
 // clang-format off

@@ -1,6 +1,6 @@
 /* 最近进展: a suit's newest event or payment. A memo or a routine balance is none. */
 #pragma once
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
 
 struct last_progress {
     const char *what;         /* static; NULL if no court has the suit */

@@ -4,7 +4,6 @@
 #include "app/litigation/lists/last_loaded_suit.h"
 #include "app/litigation/lists/suit_court_status.h"
 #include "app/litigation/draft/screen_loan_for_suit.h"
-#include "app/litigation/history/loan_history.h"
 #include "store/litigation/loan_and_suit_list_cache.h"
 
 /* Returns the suit's status at the court, or on its way there, as a new JSON object {"state",

@@ -4,7 +4,8 @@
 #include <string.h>
 
 #include "app/litigation/deadline/needless_freezes.h"
-#include "app/litigation/history/presumed_effect.h"
+#include "app/litigation/history/course/presumed_effect.h"
+#include "app/litigation/history/debt/suit_fees.h"
 #include "app/litigation/lists/choose_todo_next_step.h"
 
 static enum gz_err name_open_refund(struct todo_list *l, struct deadline_todo_context *r)

@@ -1,5 +1,6 @@
 #include "app/litigation/lists/open_case.h"
 
+#include "app/litigation/history/build/loan_history.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "base/beijing.h"
 #include "store/litigation/pre_suit_screening_queue.h"

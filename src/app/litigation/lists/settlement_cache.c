@@ -6,6 +6,7 @@
 #include "store/db/db_bulk.h"
 #include "store/evidence/identity.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/loan_settlement_row.h"
 #include "store/operation/table_change_counter.h"
 
 enum { BATCH_SETTLEMENTS = 200 };

@@ -1,6 +1,6 @@
 /* An in-memory cache of the decrypted settlements that lists show. Not thread-safe. */
 #pragma once
-#include "app/litigation/history/repayment_settlement_store.h"
+#include "app/litigation/history/acts/repayment_settlement_store.h"
 
 enum { SETTLEMENT_LISTED_DAYS = 30 }; /* how long an ended settlement stays listed */
 

@@ -5,6 +5,7 @@
 #include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/settlement/settlement_repayment_plan.h"
 #include "base/beijing.h"
+#include "store/litigation/loan_settlement_row.h"
 
 enum { PLAN_WEEK_DAYS = 7, PLAN_NOTICE_DAYS = 30 };
 

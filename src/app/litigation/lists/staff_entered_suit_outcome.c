@@ -1,10 +1,9 @@
 #include "app/litigation/lists/staff_entered_suit_outcome.h"
 
 #include "app/evidence/enter_record_by_hand.h"
-#include "app/litigation/history/manual_loan_events.h"
-#include "app/litigation/history/court_fee_payments.h"
-#include "app/litigation/history/loan_history.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/course/court_fee_payments.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "host/json_type_conversions.h"
 #include "store/litigation/newest_loan_record.h"
 

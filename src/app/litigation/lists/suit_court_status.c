@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "app/litigation/filing/staff_task_for_loan_changes.h"
-#include "app/litigation/history/manual_event_forms.h"
-#include "app/litigation/history/suit_at_court.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
+#include "app/litigation/history/views/suit_at_court.h"
 #include "host/json_type_conversions.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/hand_in_table.h"

@@ -1,11 +1,14 @@
 #include "app/litigation/lists/suit_report_figures.h"
 
-#include "app/litigation/history/judgment_remainder.h"
-#include "app/litigation/history/unknown_cash.h"
-#include "app/litigation/history/unknown_days.h"
+#include "app/litigation/history/course/court_fee_payments.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/course/unknown_days.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/settle/suit_totals.h"
+#include "app/litigation/history/settle/unknown_cash.h"
 #include "app/litigation/lists/determine_suit_stage.h"
-#include "app/litigation/history/stopped_debt.h"
-#include "app/litigation/history/suit_progress.h"
 #include "app/litigation/lists/open_case.h"
 
 const struct report_figure_name_and_unit figure_shapes[SUIT_FIGURES_N] = {

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/history/enforcement_agreement.h"
+#include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/lists/choose_todo_next_step.h"
 #include "app/litigation/lists/compliance_todos.h"
 #include "app/litigation/lists/memo_todos.h"
@@ -12,7 +12,6 @@
 #include "app/litigation/lists/settlement_todos.h"
 #include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/deadline/earliest_deadlines.h"
-#include "app/litigation/history/suit_judgment_state.h"
 #include "base/chinese_date.h"
 #include "base/heap_cleanup.h"
 #include "base/wiped_buf.h"

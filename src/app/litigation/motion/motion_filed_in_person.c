@@ -1,6 +1,6 @@
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/filing/task_to_answer_defendant_documents.h"
-#include "app/litigation/history/manual_event_forms.h"
+#include "app/litigation/history/acts/manual_event_forms.h"
 #include "app/litigation/motion/motion_state_transition.h"
 #include "base/beijing.h"
 #include "base/refusal.h"

@@ -2,8 +2,12 @@
 
 #include <stdio.h>
 
-#include "app/litigation/history/confirmed_balance.h"
-#include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/debt/debt_json.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/state/debt_stop.h"
 #include "app/litigation/motion/kinds/corrected_defendants.h"
 #include "app/litigation/motion/kinds/enforcement_property.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"

@@ -5,7 +5,7 @@
 
 #include "app/litigation/filing/filing_package.h"
 #include "app/litigation/draft/render_suit_documents.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "store/people/user_account.h"
 

@@ -3,7 +3,8 @@
 #include <stdio.h>
 
 #include "app/litigation/correction/suit_changes_since_draft.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/build/loan_history.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
 #include "base/text.h"

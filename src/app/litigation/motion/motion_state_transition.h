@@ -2,7 +2,6 @@
  * against the motion's state and its loan, and storing it as one state transition. */
 #pragma once
 #include "app/litigation/filing/loan_changes_after_filing.h"
-#include "app/litigation/history/loan_history.h"
 #include "app/litigation/motion/motion_workflow_actions.h"
 
 /* Returns GZ_CONFLICT if the motion's state does not allow the action. */

@@ -2,7 +2,9 @@
 
 #include <string.h>
 
-#include "app/litigation/history/shared_case.h"
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/case_members.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 

@@ -12,7 +12,8 @@
  *     under a running mediation statement; reason?: why staff wrote despite the plan
  *   rows: [[title, text]], in the order of enum debtor_letter_part */
 #pragma once
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
+#include "app/litigation/litigation_context.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "litigation/debtor_notice_letter.h"
 

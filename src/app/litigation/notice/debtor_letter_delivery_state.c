@@ -1,5 +1,6 @@
 #include "app/litigation/notice/debtor_letter_delivery_state.h"
 
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 #include "app/loan/party_named_in_record.h"
 #include "host/json_type_conversions.h"

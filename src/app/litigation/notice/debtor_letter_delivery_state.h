@@ -3,7 +3,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/history.h"
 #include "store/litigation/debtor_notice_letter_table.h"
 
 #define NOTICE_RECORD_KIND "loan.notice"

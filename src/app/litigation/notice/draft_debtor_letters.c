@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/audit_note.h"
+#include "app/litigation/history/build/loan_history.h"
 #include "app/litigation/notice/compose_debtor_letter.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/loan/loan_access_scope.h"

@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "app/litigation/filing/payment_instructions.h"
-#include "app/litigation/history/due_by_complaint.h"
-#include "app/litigation/history/judgment_remainder.h"
+#include "app/litigation/history/acts/repayment_settlement_store.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/settlement/settlement_repayment_plan.h"
 #include "app/litigation/suit/loan_parties.h"

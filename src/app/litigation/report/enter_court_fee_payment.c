@@ -2,8 +2,9 @@
 
 #include "app/form/input_form.h"
 #include "app/litigation/lists/court_fee_status.h"
-#include "app/litigation/history/court_fee_payments.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/course/court_fee_payments.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/loan_turn.h"
 #include "base/beijing.h"
 #include "base/refusal.h"

@@ -69,7 +69,7 @@ struct debt_recovery_report_figures {
 
 enum debt_recovery_event_kind {
     RECOVERY_OF_RECEIPT,
-    RECOVERY_OF_LEDGER_RISE, /* This and the next two come from ledger_cash.h. */
+    RECOVERY_OF_LEDGER_RISE, /* This and the next two come from suit_totals.h. */
     RECOVERY_OF_YEAR_REST,
     RECOVERY_OF_UNKNOWN_CASH,
     RECOVERY_OF_BOOK_FALL,

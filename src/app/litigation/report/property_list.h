@@ -1,7 +1,7 @@
 /* The property of all cases that a user may see, by the day on which its freeze ends. It is read
  * from the deadline cache. */
 #pragma once
-#include "app/litigation/history/case_property.h"
+#include "app/litigation/history/state/case_property.h"
 #include "app/litigation/report/suit_snapshot_for_reports.h"
 
 enum property_selection {

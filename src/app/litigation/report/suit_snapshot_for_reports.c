@@ -4,8 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/history/unknown_cash.h"
-#include "app/litigation/history/unknown_days.h"
+#include "app/litigation/history/course/court_fee_payments.h"
+#include "app/litigation/history/course/unknown_days.h"
+#include "app/litigation/history/settle/unknown_cash.h"
 
 void suit_report_snapshot_fini(struct suit_report_snapshot *s)
 {

@@ -52,7 +52,7 @@ struct suit_report_entry {
     struct {
         struct report_period *all; /* `to` is absent if it has no end */
         size_t                n;
-    } untold; /* likewise: the spans of history/unknown_cash.h */
+    } untold; /* likewise: the spans of settle/unknown_cash.h */
     struct date             written_off_on;
     /* Set with the payments. Of a case's open loans, only one is in each count. */
     struct open_case_counts counts;

@@ -5,7 +5,7 @@
 #include "app/court/answer/statement_of_defence.h"
 #include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/filing/filing_encryption.h"
-#include "app/litigation/history/money_received_for_suit.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "base/chinese_date.h"
 #include "host/json_ref.h"

@@ -2,13 +2,22 @@
 
 #include <stdio.h>
 
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/acts/repayment_settlement_store.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/plan_status.h"
+#include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/settle/agreed_repayment_plan.h"
 #include "app/litigation/settlement/documents_sent_on_misjudged_plan.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/turn.h"
 #include "store/evidence/audit.h"
+#include "store/litigation/loan_settlement_row.h"
 #include "store/litigation/motion_row.h"
 
 pthread_mutex_t settlement_lock = PTHREAD_MUTEX_INITIALIZER;

@@ -2,7 +2,8 @@
  * taken from the loan's history. Except where noted, callers must not be in a transaction or hold
  * the lock against encryption key changes (key_gate.h). */
 #pragma once
-#include "app/litigation/history/stopped_debt.h"
+#include "app/litigation/history/acts/repayment_settlement_store.h"
+#include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/settlement/payments_alleged_by_defendants.h"
 
 /* Hold this lock from reading a settlement until storing it, so that no event is lost. */

@@ -75,10 +75,10 @@ enum gz_err settlement_plan_read_form(const json_t *body, struct date today, str
     if (plan == NULL) return GZ_MEMORY;
     int64_t left = total;
     for (int i = 0; i < n; i++) {
-        const int64_t fen = i == n - 1 ? left : i == 0 && named != 0 ? named : each;
+        const int64_t amount = i == n - 1 ? left : i == 0 && named != 0 ? named : each;
         plan[i].on = date_of_days(period_add_months((int32_t)date_to_days(from), i));
-        plan[i].amount = money_of_fen(fen);
-        left -= fen;
+        plan[i].amount = money_of_fen(amount);
+        left -= amount;
     }
     *out = (struct settlement_offer){
         .plan = plan, .plan_n = (size_t)n, .sum = money_of_fen(total), .owed = owed};

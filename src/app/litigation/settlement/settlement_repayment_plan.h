@@ -2,7 +2,7 @@
  * progress for the web UI. */
 #pragma once
 #include "app/form/input_form.h"
-#include "app/litigation/history/repayment_settlement_store.h"
+#include "app/litigation/history/acts/repayment_settlement_store.h"
 
 enum { SETTLEMENT_PARTS_MAX = 60, SETTLEMENT_START_DAYS_MAX = 366 };
 

@@ -4,6 +4,7 @@
 #pragma once
 #include "api/litigation/progress/judged_debt_fixture.h"
 #include "app/clock_fixture.h"
+#include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/judged/balance_entry.h"
 #include "app/litigation/judged/deduction_question.h"
 

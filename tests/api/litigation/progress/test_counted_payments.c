@@ -1,6 +1,5 @@
 /* The payments that a claim or a confirmed balance has counted, and those that change after it. */
 #include "api/litigation/progress/deduction_fixture.h"
-#include "app/litigation/history/confirmed_balance.h"
 
 #define AS_CLAIMED   "107980.00"
 #define NUMBERED(no) ",'transaction_no':'" no "'"

@@ -1,6 +1,7 @@
 /* The court's operative part fills in the officer's form, and counts once he has accepted it. The
  * suit claims 308,778.04 through 30 September 2026. */
-#include "app/litigation/history/operative_part_from_court.h"
+#include "app/litigation/history/debt/filed_claim.h"
+#include "app/litigation/history/debt/loan_debt.h"
 
 #include "api/litigation/progress/deduction_fixture.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"

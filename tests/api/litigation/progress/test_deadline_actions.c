@@ -1,7 +1,7 @@
 /* Every row offers an act that ends or renews it, and the form of that act is enough to do so. */
 #include "api/litigation/progress/deadline_view.h"
 #include "app/litigation/entering_fixture.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/views/suit_at_court.h"
 
 static json_t *page_of_days(const struct desk *d, const struct loan_deadlines *days,
                             const struct account *who)

@@ -1,6 +1,7 @@
 /* Which payments a judgment or a settlement has deducted. The claim is 107,980.00 up to 28
  * February, and the paper is of 6 May. */
 #include "api/litigation/progress/deduction_fixture.h"
+#include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/upgrade_fixture.h"
 
 #define LESS           ",'principal':'95000'"

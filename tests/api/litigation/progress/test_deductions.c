@@ -2,6 +2,7 @@
  * answer truly, and the debt with its interest must then be the award less what it has not
  * deducted. */
 #include "api/litigation/progress/deduction_fixture.h"
+#include "app/litigation/history/debt/stopped_debt.h"
 #include "litigation/judged/payment_story.h"
 
 enum { CASES = 60, LATER_SUMS_DAY = 51 };

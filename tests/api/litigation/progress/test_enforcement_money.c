@@ -1,8 +1,10 @@
 /* Doubtful payments, property taken in payment, stays, expected money and 执行和解. */
-#include "app/litigation/history/enforcement_agreement.h"
+#include "app/litigation/history/cache/loan_history_json.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/plan_status.h"
+#include "app/litigation/history/debt/stopped_debt.h"
 
 #include "app/litigation/event_fixture.h"
-#include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged/agreement_entry.h"
 #include "app/litigation/judged/balance_entry.h"

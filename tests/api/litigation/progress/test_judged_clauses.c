@@ -1,5 +1,6 @@
 /* Clauses of real papers: 100,000 yuan, with 625.98 of interest up to 11 January 2026. */
 #include "api/litigation/progress/judged_debt_fixture.h"
+#include "app/litigation/history/debt/debt_json.h"
 
 /* The text of today's demand on the borrower, or why none is written. */
 static void assert_letter_says(struct judged_desk *d, const char *words)

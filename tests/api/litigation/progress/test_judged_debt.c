@@ -1,6 +1,7 @@
 /* From a docket, what staff enter and the loan's repayments to what is owed under a judgment. */
 #include "api/litigation/progress/deduction_fixture.h"
-#include "app/litigation/history/case_property.h"
+#include "app/litigation/history/cache/loan_history_json.h"
+#include "app/litigation/history/state/case_property.h"
 
 static const char *suit_fact(struct judged_desk *d, const char *member)
 {

@@ -1,8 +1,8 @@
 /* The court's docket against staff's entries, 执行完毕 against money, and a reviewer's answers. */
-#include "app/litigation/history/discrepancies_to_verify.h"
+#include "app/litigation/history/cache/loan_history_json.h"
+#include "app/litigation/history/course/suit_decision.h"
 
 #include "app/litigation/deadline/enter_deadline_event.h"
-#include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged/balance_entry.h"
 #include "app/litigation/judged_fixture.h"

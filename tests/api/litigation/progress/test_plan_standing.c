@@ -1,5 +1,7 @@
 /* Plans and 调解书 when records come late or are reversed. */
-#include "app/litigation/history/agreed_repayment_plan.h"
+#include "app/litigation/history/acts/repayment_settlement_store.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/settle/agreed_repayment_plan.h"
 
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/history_fixture.h"

@@ -1,6 +1,8 @@
 /* What the stages of a decided suit say and offer, as its docket goes on. */
 #include "api/litigation/progress/post_judgment_stage_views.h"
 
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/debt/suit_fees.h"
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "never_says.h"

@@ -1,8 +1,12 @@
 /* A stopped sum, and the two ways in which a person ends the stop. */
 #include "app/litigation/judged/balance_entry.h"
 
-#include "app/litigation/history/debt_json.h"
-#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/cache/loan_history_json.h"
+#include "app/litigation/history/debt/debt_json.h"
+#include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/plan_status.h"
+#include "app/litigation/history/doubts/stop_tasks.h"
+#include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged/deduction_question.h"
 #include "app/litigation/judged_fixture.h"

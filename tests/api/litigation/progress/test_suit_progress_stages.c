@@ -2,7 +2,7 @@
 #include "api/litigation/progress/suit_progress_stages.h"
 
 #include "app/litigation/entering_fixture.h"
-#include "app/litigation/history/loan_history_json.h"
+#include "app/litigation/history/cache/loan_history_json.h"
 #include "held_fixture.h"
 #include "never_says.h"
 

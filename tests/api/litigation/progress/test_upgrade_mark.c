@@ -1,5 +1,7 @@
 /* A case that an earlier release had as paid, although today's rules leave some of it open. */
-#include "app/litigation/history/upgrade_mark.h"
+#include "app/litigation/history/cache/loan_history_json.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/debt/loan_debt.h"
 
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/upgrade_fixture.h"

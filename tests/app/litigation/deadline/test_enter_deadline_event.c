@@ -1,8 +1,9 @@
 /* What people enter moves the last days; what cannot have happened is refused. */
 #include "app/litigation/lists/enforcement_list_row.h"
 #include "app/litigation/entering_fixture.h"
-#include "app/litigation/history/loan_history_json.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/cache/loan_history_json.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "host/json_path.h"
 #include "store/evidence/audit.h"
 

@@ -1,7 +1,8 @@
 /* A voucher ends the request to pay a fee. It ends the deadline only if it covers a known sum. */
-#include "app/litigation/history/court_fee_payments.h"
+#include "app/litigation/history/cache/loan_history_json.h"
+#include "app/litigation/history/course/court_fee_payments.h"
+#include "app/litigation/history/gather/fee_entries.h"
 
-#include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/lists/court_fee_status.h"
 #include "app/litigation/entering_fixture.h"
 #include "app/litigation/history_fixture.h"

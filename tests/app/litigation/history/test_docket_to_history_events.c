@@ -1,12 +1,12 @@
 /* From what the bank has stored of its filings to the courts' part of a loan's history. */
-#include "app/litigation/history/docket_to_history_events.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 
 #include <stdlib.h>
 
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/sued_fixture.h"
 #include "app/litigation/draft/earlier_suits_in_complaint.h"
-#include "app/litigation/history/loan_history.h"
 
 #define FILED_BOTH "filed 2025-03-03 S [" LIN "," ZHOU "] [JJ-1] "
 

@@ -1,4 +1,4 @@
-#include "app/litigation/history/freeze_days.h"
+#include "app/litigation/history/acts/manual_entries.h"
 
 #include "check.h"
 

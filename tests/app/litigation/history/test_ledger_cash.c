@@ -1,4 +1,4 @@
-#include "app/litigation/history/ledger_cash.h"
+#include "app/litigation/history/settle/suit_totals.h"
 
 #include <stdio.h>
 

@@ -1,5 +1,6 @@
 /* What a loan of two notes owes on a day, before and after a judgment about one of them. */
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/cache/loan_history_json.h"
+#include "app/litigation/history/debt/loan_debt.h"
 
 #include "app/litigation/history_fixture.h"
 #include "never_says.h"

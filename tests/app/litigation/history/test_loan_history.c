@@ -1,7 +1,9 @@
 /* From the records of a loan to the events of the list of last days. */
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/cache/loan_history_json.h"
+#include "app/litigation/history/debt/debt_json.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 
-#include "app/litigation/history/debt_json.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/life_fixture.h"
 #include "app/litigation/suit/suit_manual_edits.h"

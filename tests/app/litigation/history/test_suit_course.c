@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "app/litigation/history/docket_to_history_events.h"
+#include "app/litigation/history/gather/docket_to_history_events.h"
 #include "app/litigation/history_fixture.h"
 #include "check.h"
 #include "held_fixture.h"

@@ -1,8 +1,7 @@
 /* From repayments and entered money to the receipts of a loan's suits. The note of 100,000.00 bears
  * 10.00 of interest a day, of which 940.00 were due on 3 June 2024. */
-#include "app/litigation/history/suit_recovered_payment.h"
+#include "app/litigation/history/cache/loan_history_json.h"
 
-#include "app/litigation/history/loan_history_json.h"
 #include "app/litigation/judged_fixture.h"
 
 /* Each receipt is a line "suit day principal interest costs excess unsplit", in fen. The history

@@ -1,6 +1,7 @@
 /* A preview says what the lists will say, and how the records compare with the balance. */
-#include "app/litigation/history/confirmed_balance.h"
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/confirmed_balance.h"
+#include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/import/import_fixture.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/lists/loan_screening_job.h"

@@ -8,7 +8,7 @@
 #include "app/litigation/notice/record_debtor_letter_delivery.h"
 #include "app/litigation/notice/draft_debtor_letters.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/build/loan_history.h"
 #include "app/litigation/draft/suit_fact_provenance.h"
 #include "app/loan/verify_evidence.h"
 #include "base/beijing.h"

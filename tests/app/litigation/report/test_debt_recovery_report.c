@@ -2,6 +2,7 @@
  * whose second suit B claims the remaining 72.00. */
 #include "app/litigation/report/debt_recovery_report.h"
 
+#include "app/litigation/history/settle/suit_totals.h"
 #include "app/litigation/lists/determine_suit_stage.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/report/suit_report_totals.h"

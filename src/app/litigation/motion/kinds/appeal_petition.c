@@ -1,8 +1,8 @@
 /* The appeal (上诉). LAW 民事诉讼法#157 #171 */
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/filing/court_filing_rules.h"
-#include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"

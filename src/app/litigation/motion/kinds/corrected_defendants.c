@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"

@@ -3,14 +3,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/litigation/history/loan_history.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
+#include "app/litigation/history/views/entered_suit.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/motion/stored_motion.h"
 #include "app/litigation/suit/filing_encryption.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/litigation/suit/suit_evidence_list.h"
 #include "app/loan/loan_claim_calculation.h"
-#include "app/litigation/history/entered_suit.h"
 #include "app/litigation/suit/suit_versions.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"

@@ -1,7 +1,9 @@
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
 
-#include "app/litigation/history/confirmed_balance.h"
-#include "app/litigation/history/later_papers.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/course/confirmed_balance.h"
+#include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/state/debt_stop.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/motion/kinds/enforcement_rates.h"
 #include "base/wiped_buf.h"

@@ -1,7 +1,10 @@
 #include "app/litigation/motion/kinds/enforcement_claim.h"
 
-#include "app/litigation/history/confirmed_balance.h"
-#include "app/litigation/history/shared_case.h"
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/case_members.h"
+#include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/state/debt_stop.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
 #include "app/litigation/motion/kinds/enforcement_property.h"
 #include "app/litigation/motion/kinds/enforcement_rates.h"

@@ -2,7 +2,8 @@
 
 #include <string.h>
 
-#include "app/litigation/history/case_property.h"
+#include "app/litigation/history/state/case_property.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"

@@ -1,5 +1,5 @@
 /* The property (财产线索) that an application for enforcement names: the rows of each loan's list
- * (history/case_property.h), and what the officer adds.
+ * (state/case_property.h), and what the officer adds.
  * LAW 最高人民法院关于民事执行中财产调查若干问题的规定#2 */
 #pragma once
 #include "app/litigation/motion/kinds/motion_builder.h"

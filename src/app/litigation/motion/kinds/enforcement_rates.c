@@ -1,6 +1,6 @@
 #include "app/litigation/motion/kinds/enforcement_rates.h"
 
-#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "litigation/loan_claim_calculation.h"
 

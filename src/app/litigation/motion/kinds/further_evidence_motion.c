@@ -1,5 +1,6 @@
 /* The motion to submit further evidence (补充证据). LAW 民事诉讼法#68 */
-#include "app/litigation/history/loan_debt.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/motion/kinds/unsubmitted_evidence.h"
 #include "base/refusal.h"
 #include "host/json_path.h"

@@ -4,8 +4,9 @@
 
 #include "app/litigation/deadline/enforcement_progress.h"
 #include "app/litigation/filing/document_seal_status.h"
-#include "app/litigation/history/suit_judgment_state.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/motion/kinds/corrected_defendants.h"
 #include "app/litigation/motion/kinds/motion_document_json.h"
 #include "app/litigation/settings/suit_settings.h"

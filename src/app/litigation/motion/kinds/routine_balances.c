@@ -2,7 +2,8 @@
 
 #include <string.h>
 
-#include "app/litigation/history/confirmed_balance.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 
 static const struct suit_in_history *suit_of(const struct motion_suit_context *m)

@@ -1,7 +1,7 @@
 /* An imported case gets a balance from its ledger each month. One that brings no news outdates no
  * motion (docs/dev/balances.md), so a draft is checked without it. */
 #pragma once
-#include "app/litigation/history/staff_judgment_entries.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/motion/motion_kind_dispatch.h"
 
 /* Whether the entry approves a ledger's balance, and was recorded after m->drafted_ms. */

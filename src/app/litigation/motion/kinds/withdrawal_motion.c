@@ -1,6 +1,9 @@
 /* The motion to withdraw the suit (撤诉). LAW 民事诉讼法#148 */
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
-#include "app/litigation/history/suit_progress.h"
+#include "app/litigation/history/course/court_fee_payments.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/plan_status.h"
+#include "app/litigation/history/debt/suit_fees.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"

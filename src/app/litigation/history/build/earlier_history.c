@@ -1,0 +1,233 @@
+#include "app/litigation/history/build/earlier_history.h"
+
+#include <string.h>
+
+#include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/history/cache/loan_history_json.h"
+#include "app/litigation/history/course/confirmed_balance.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/state/upgrade_mark.h"
+#include "app/litigation/litigation_context.h"
+#include "app/record/loan_text_encryption.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "store/litigation/loan_history_cache.h"
+
+/* A history may have been waiting for its refresh, and `seen_seq` is then 0. It has still seen the
+ * records that it names, and those that came before its day. */
+static struct identifier_list list_new_records(const struct loan_facts *f, uint64_t seen_seq,
+                                               struct bytes text, struct date day,
+                                               struct memory_pool *pool)
+{
+    struct identifier_list records = {0};
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++) {
+        const bool was_seen =
+            seen_seq > 0 ? r->seq <= seen_seq : r->received_ms < time_to_ms(beijing_midnight(day));
+        if (was_seen || memmem(text.p, text.n, r->id.p, r->id.n) != NULL) continue;
+        const struct bytes id = bytes_str(pool_copy_string(pool, r->id));
+        POOL_APPEND(pool, records, &id);
+    }
+    return records;
+}
+
+/* GZ_MISSING: the previous release left no history of the loan. */
+static enum gz_err read_earlier_history(const struct litigation_context *l, int64_t loan_id,
+                                        uint64_t *seen_seq, struct buf *text,
+                                        struct loan_history **out)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    TRY(cached_history_get_before_upgrade(l->db, loan_id, seen_seq, &sealed));
+    {
+        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+        TRY(loan_text_decrypt(l->bank, l->db, loan_id, CACHED_HISTORY_ABOUT, buf_bytes(&sealed),
+                              text));
+    }
+    DEFER(json_unref) json_t *json = json_parse(buf_bytes(text));
+    return loan_history_decode(json, out);
+}
+
+static void copy_payments(const struct suit_in_history *old, struct upgrade_mark *mark,
+                          struct memory_pool *pool)
+{
+    JSON_EACH(row, json_object_get(old->judgment_json, "came_in")) {
+        struct marked_payment m = {pool_copy_string(pool, json_member_bytes(row, "record")),
+                                   .share = money_fen(json_member_money(row, "amount"))};
+        JSON_EACH(booking, json_object_get(row, "booked")) {
+            const struct bytes id =
+                bytes_str(pool_copy_string(pool, json_member_bytes(booking, "record")));
+            POOL_APPEND(pool, m.bookings, &id);
+        }
+        POOL_APPEND(pool, mark->payments, &m);
+    }
+}
+
+/* A confirmed balance has allowed for all that was overpaid up to its day. */
+static void copy_figures(const struct suit_in_history *old, struct upgrade_mark *mark,
+                         struct memory_pool *pool)
+{
+    int32_t confirmed = 0;
+    POOL_EACH(one, old->judged.adjustments) {
+        POOL_APPEND(pool, mark->adjustments, one);
+        confirmed = one->day;
+    }
+    POOL_EACH(r, old->receipts) {
+        const struct suit_recovered_payment kept = {
+            r->on, r->parts, r->is_judged, .number = pool_copy_string(pool, bytes_str(r->number))};
+        POOL_APPEND(pool, mark->receipts, &kept);
+        if (r->is_judged && date_to_days(r->on) > confirmed) mark->overpaid += r->parts.excess;
+    }
+}
+
+static struct upgrade_mark take_mark(const struct loan_history    *earlier,
+                                     const struct suit_in_history *old, struct memory_pool *pool)
+{
+    const struct instalment_plan_status *plan = &earlier->plan.standing;
+    struct upgrade_mark                  mark = {old->paid_on, .concluded_on = earlier->day};
+    POOL_EACH(check, earlier->checks)
+        mark.had_task_about_stops |=
+            check->kind == CHECK_SUM_STOPPED && strcmp(check->suit, old->reference) == 0;
+    if (!upgrade_mark_is_paid(&mark)) return mark;
+    mark.is_paid_by_plan =
+        plan->state == INSTALMENT_PLAN_FULFILLED && plan->since == date_to_days(old->paid_on);
+    copy_payments(old, &mark, pool);
+    copy_figures(old, &mark, pool);
+    return mark;
+}
+
+static bool is_new_record(const struct upgrade_mark *mark, const char *record)
+{
+    return identifier_list_contains(mark->new_records, bytes_str(record));
+}
+
+/* The monthly sheet repeats a paid case's balance, and corrects nothing by that. */
+static bool states_money_or_debt(const struct suit_in_history *suit, const struct judgment_entry *e)
+{
+    if (e->kind != ENTRY_IS_BALANCE_APPROVAL)
+        return e->kind == ENTRY_IS_MONEY_RECEIVED || e->kind == ENTRY_IS_DUPLICATE ||
+               e->kind == ENTRY_IS_NOT_DUPLICATE || e->kind == ENTRY_IS_FOR_REMAINDER ||
+               e->kind == ENTRY_IS_OPERATIVE_PART;
+    POOL_EACH(balance, suit->entries)
+        if (strcmp(balance->record, e->related_record) == 0)
+            return !confirmed_balance_is_from_sheet(balance);
+    return false;
+}
+
+static bool was_in_force(const struct suit_in_history *old, const char *record)
+{
+    POOL_EACH(e, old->entries)
+        if (strcmp(e->record, record) == 0) return e->is_in_force;
+    return false;
+}
+
+static bool has_changed_entry(const struct suit_in_history *suit, const struct suit_in_history *old)
+{
+    POOL_EACH(e, suit->entries) {
+        const bool has_changed =
+            e->is_revoked ? was_in_force(old, e->record) : is_new_record(&suit->upgrade, e->record);
+        const bool withdraws_balance = e->kind == ENTRY_IS_BALANCE && e->is_revoked;
+        if (has_changed && (withdraws_balance || states_money_or_debt(suit, e))) return true;
+    }
+    return false;
+}
+
+static bool has_new_correction(const struct upgrade_mark *mark, const struct voucher *rows,
+                               struct bytes record)
+{
+    for (const struct voucher_record *r = rows->records; r < rows->records + rows->records_n; r++)
+        if (bytes_eq(r->corrects, record) && identifier_list_contains(mark->new_records, r->id))
+            return true;
+    return false;
+}
+
+/* A correction of a repayment counts as its reversal. */
+static bool has_new_reversal(const struct upgrade_mark          *mark,
+                             const struct suit_repayment_filter *scope)
+{
+    const struct loan_calc_result *a = scope->calculation;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        const struct bytes id = scope->facts->rows.records[e->record_index].id;
+        if (e->kind != LOAN_KIND_REPAYMENT || loan_entry_text_is(e, LOAN_CHANNEL, "减免")) continue;
+        if (e->note != NULL && !is_entry_for_claimed_loan_note(scope, e)) continue;
+        if (has_new_correction(mark, &scope->facts->rows, id)) return true;
+        if (loan_entry_has_field(e, LOAN_REVERSES) &&
+            identifier_list_contains(mark->new_records, id))
+            return true;
+    }
+    return false;
+}
+
+static bool has_receipt_with_number(const struct upgrade_mark *mark, const char *number)
+{
+    POOL_EACH(r, mark->receipts)
+        if (number[0] != 0 && strcmp(r->number, number) == 0) return true;
+    return false;
+}
+
+/* The core system's late booking of money that staff had entered is no new payment. Nor is a later
+ * instalment of the principal that a paid judgment has left open. */
+static bool has_new_payment(const struct suit_in_history *suit, const struct suit_in_history *old)
+{
+    const struct upgrade_mark *mark = &suit->upgrade;
+    const bool                 leaves_rest =
+        upgrade_mark_is_paid(mark) && old->part != NULL && old->part->not_due > 0;
+    POOL_EACH(m, suit->received_payments) {
+        if (leaves_rest && date_to_days(m->on) > date_to_days(mark->paid_on)) continue;
+        if (is_new_record(mark, m->record) && !has_receipt_with_number(mark, m->transaction_no))
+            return true;
+    }
+    return false;
+}
+
+/* The history does not have the suit's entries and payments yet, since both depend on the mark. */
+static enum gz_err drop_mark_if_ended(struct suit_repayment_filter  scope,
+                                      const struct suit_in_history *old, struct upgrade_mark *mark)
+{
+    DEFER(pool_fini) struct memory_pool scratch = {0};
+    DEFER(json_unref) json_t *entries = judgment_entries_of_suit(scope.facts, old->reference);
+    struct suit_in_history    today = {.upgrade = *mark};
+    if (entries == NULL) return GZ_MEMORY;
+    JSON_EACH(stored, entries) {
+        const struct judgment_entry e = judgment_entry_decode(stored, &scratch);
+        POOL_APPEND(&scratch, today.entries, &e);
+    }
+    scope.since_day = 0;
+    suit_collect_received_money(&scope, &today, &scratch);
+    if (has_changed_entry(&today, old) || has_new_payment(&today, old) ||
+        has_new_reversal(mark, &scope))
+        *mark = (struct upgrade_mark){0};
+    return pool_check_for_failed_allocation(&scratch);
+}
+
+enum gz_err upgrade_mark_add_to_history(const struct litigation_context *l,
+                                        const struct loan_facts         *f,
+                                        const struct loan_calc_result *a, struct loan_history *h)
+{
+    DEFER(loan_history_free) struct loan_history *earlier = NULL;
+    DEFER(wiped_buf_fini) struct buf              text = {0};
+    uint64_t                                      seen_seq = 0;
+    if (loan_newest_record_of_kind(f, JUDGMENT_KIND, 0) == NULL) return GZ_OK;
+    const enum gz_err e = read_earlier_history(l, f->matter_id, &seen_seq, &text, &earlier);
+    if (e == GZ_CORRUPT)
+        log_line(LOG_WARNING, "screening",
+                 "unreadable history from before the upgrade: matter=%lld",
+                 (long long)f->matter_id);
+    if (e == GZ_MISSING || e == GZ_CORRUPT) return GZ_OK;
+    TRY(e);
+    const struct identifier_list new_records =
+        list_new_records(f, seen_seq, buf_bytes(&text), earlier->day, &h->pool);
+    POOL_EACH(suit, h->suits) {
+        const struct suit_in_history *old =
+            loan_history_suit_by_reference(earlier, suit->reference);
+        if (old->judgment_json == NULL) continue;
+        suit->upgrade = take_mark(earlier, old, &h->pool);
+        suit->upgrade.new_records = new_records;
+        if (new_records.n == 0) continue;
+        TRY(drop_mark_if_ended(suit_repayment_filter_build(f, a, h, suit->reference), old,
+                               &suit->upgrade));
+    }
+    return GZ_OK;
+}

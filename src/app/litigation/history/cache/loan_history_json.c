@@ -1,0 +1,460 @@
+#include "app/litigation/history/cache/loan_history_json.h"
+
+#include <string.h>
+
+#include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/debt/suit_fees.h"
+#include "app/litigation/history/settle/judgments.h"
+#include "app/litigation/history/state/case_property.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
+#include "app/litigation/history/state/member_json.h"
+#include "host/json_ref.h"
+#include "host/json_type_conversions.h"
+#include "litigation/judged/debt_restart.h"
+
+#define OWN(of, field, type)  {#field, AS_##type, offsetof(struct of, field)}
+#define PROGRESS(field, type) {#field, AS_##type, offsetof(struct suit_in_history, course.field)}
+#define JUDGED(field, type)                                                                        \
+    {"contract." #field, AS_##type, offsetof(struct suit_in_history, judged.contract.field)}
+#define OVERDUE(field) {#field, AS_NUMBER, offsetof(struct loan_note_in_history, overdue.field)}
+#define PART(field)    {#field, AS_NUMBER, offsetof(struct suit_recovered_payment, parts.field)}
+
+static const struct json_field_to_member_mapping loan_members[] = {
+    OWN(loan_history, id, TEXT),
+    OWN(loan_history, contract_no, TEXT),
+    OWN(loan_history, borrower, TEXT),
+    OWN(loan_history, day, DATE),
+    OWN(loan_history, is_counted, FLAG),
+    OWN(loan_history, doubt, TEXT),
+    OWN(loan_history, look_again, DATE),
+    OWN(loan_history, unreviewed_on, DATE),
+    OWN(loan_history, unclear_on, DATE),
+    OWN(loan_history, open_day, SMALL),
+    OWN(loan_history, notes.whole.is_sold, FLAG),
+    OWN(loan_history, notes.whole.is_partly_sold, FLAG),
+    OWN(loan_history, notes.whole.is_written_off, FLAG),
+    OWN(loan_history, plan.standing.state, SMALL),
+    OWN(loan_history, plan.standing.since, SMALL),
+    OWN(loan_history, plan.notes, NAMES),
+    OWN(loan_history, plan.paper_record, NAME),
+    {0}};
+static const struct json_field_to_member_mapping party_members[] = {
+    OWN(party_in_history, key, TEXT),
+    OWN(party_in_history, name, TEXT),
+    OWN(party_in_history, is_guarantor, FLAG),
+    OWN(party_in_history, mode, CHOICE),
+    OWN(party_in_history, unproved_on, DATE),
+    OWN(party_in_history, known_as, NAMES),
+    OWN(party_in_history, gone_on, DATE),
+    OWN(party_in_history, is_owner, FLAG),
+    OWN(party_in_history, is_omitted, FLAG),
+    OWN(party_in_history, is_mistaken, FLAG),
+    {0}};
+static const struct json_field_to_member_mapping asset_members[] = {
+    OWN(frozen_asset_label, key, TEXT), OWN(frozen_asset_label, name, TEXT), {0}};
+static const struct json_field_to_member_mapping property_members[] = {
+    OWN(property, key, TEXT),
+    OWN(property, name, TEXT),
+    OWN(property, owners, TEXT),
+    OWN(property, security, SMALL),
+    OWN(property, is_undescribed, FLAG),
+    OWN(property, is_lead, FLAG),
+    OWN(property, freeze.end, SMALL),
+    OWN(property, freeze.until, DATE),
+    OWN(property, freeze.key, TEXT),
+    OWN(property, freeze.suit, TEXT),
+    OWN(property, freeze.word, TEXT),
+    OWN(property, auction, SMALL),
+    OWN(property, auction_on, DATE),
+    OWN(property, value_fen, NUMBER),
+    OWN(property, cash_fen, NUMBER),
+    OWN(property, in_kind_fen, NUMBER),
+    {0}};
+static const struct json_field_to_member_mapping note_members[] = {
+    OWN(loan_note_in_history, key, TEXT),
+    OVERDUE(principal),
+    OVERDUE(interest),
+    OVERDUE(penalty),
+    OVERDUE(compound),
+    OWN(loan_note_in_history, is_sold, FLAG),
+    OWN(loan_note_in_history, is_written_off, FLAG),
+    {0}};
+static const struct json_field_to_member_mapping check_members[] = {
+    OWN(discrepancy_to_verify, kind, SMALL),
+    OWN(discrepancy_to_verify, suit, TEXT),
+    OWN(discrepancy_to_verify, record, TEXT),
+    OWN(discrepancy_to_verify, says, TEXT),
+    OWN(discrepancy_to_verify, since, DATE),
+    OWN(discrepancy_to_verify, amount, SUM),
+    {0}};
+/* The cached fields of a suit. No list page needs the unserved parties or the frozen assets, so
+ * those are not cached. */
+static const struct json_field_to_member_mapping suit_members[] = {
+    OWN(suit_in_history, court, TEXT),
+    OWN(suit_in_history, case_number, TEXT),
+    OWN(suit_in_history, state, TEXT),
+    OWN(suit_in_history, fee, SUM),
+    PROGRESS(room, TEXT),
+    PROGRESS(judge, TEXT),
+    PROGRESS(concluded_on, DATE),
+    PROGRESS(mediated_on, DATE),
+    PROGRESS(appeal_decided_on, DATE),
+    PROGRESS(assumed_until, DATE),
+    PROGRESS(unread, NUMBER),
+    PROGRESS(appeal_result, SMALL),
+    PROGRESS(remanded_on, DATE),
+    PROGRESS(remanded_s, NUMBER),
+    PROGRESS(appeal_paper_says, SMALL),
+    PROGRESS(unserved_on, DATE),
+    OWN(suit_in_history, is_at_counter, FLAG),
+    OWN(suit_in_history, is_entered, FLAG),
+    OWN(suit_in_history, is_end_unknown, FLAG),
+    OWN(suit_in_history, paid_on, DATE),
+    OWN(suit_in_history, part_due_on, DATE),
+    OWN(suit_in_history, enforce_from, DATE),
+    OWN(suit_in_history, effect_due_on, DATE),
+    OWN(suit_in_history, difference, SUM),
+    OWN(suit_in_history, are_days_overruled, FLAG),
+    OWN(suit_in_history, declaration.awaits_service, FLAG),
+    OWN(suit_in_history, in_case.first, TEXT),
+    OWN(suit_in_history, in_case.is_further, FLAG),
+    OWN(suit_in_history, in_case.lacks_totals, FLAG),
+    OWN(suit_in_history, in_case.are_others_over, FLAG),
+    OWN(suit_in_history, upgrade.paid_on, DATE),
+    OWN(suit_in_history, upgrade.overpaid, NUMBER),
+    OWN(suit_in_history, upgrade.is_paid_by_plan, FLAG),
+    OWN(suit_in_history, totals.claimed, SUM),
+    OWN(suit_in_history, totals.recovered, SUM),
+    OWN(suit_in_history, totals.recovered_until, DATE),
+    OWN(suit_in_history, totals.written_off_on, DATE),
+    OWN(suit_in_history, totals.has_unknown_cash, FLAG),
+    OWN(suit_in_history, totals.ledger.unknown_until, DATE),
+    OWN(suit_in_history, judged.is_upholding_contradicted, FLAG),
+    JUDGED(allocation, SMALL),
+    JUDGED(judged.day, SMALL),
+    JUDGED(judged.sums.principal, NUMBER),
+    JUDGED(judged.sums.interest, NUMBER),
+    JUDGED(judged.sums.penalty, NUMBER),
+    JUDGED(judged.sums.compound, NUMBER),
+    JUDGED(judged.sums.damages, NUMBER),
+    JUDGED(judged.has_interest_of_claim, FLAG),
+    OWN(suit_in_history, costs, NUMBER),
+    OWN(suit_in_history, payment_code, TEXT),
+    OWN(suit_in_history, fee_sent.covered, NUMBER),
+    OWN(suit_in_history, fee_sent.on, DATE),
+    OWN(suit_in_history, fee_sent.voucher, TEXT),
+    OWN(suit_in_history, fee_sent.amount, NUMBER),
+    OWN(suit_in_history, fee_sent.is_whole, FLAG),
+    OWN(suit_in_history, fee_entered.amount, NUMBER),
+    OWN(suit_in_history, remainder.principal, NUMBER),
+    OWN(suit_in_history, remainder.next_amount, NUMBER),
+    OWN(suit_in_history, remainder.next_due, DATE),
+    OWN(suit_in_history, remainder.overdue_since, DATE),
+    OWN(suit_in_history, fee_noticed.claimed, NUMBER),
+    OWN(suit_in_history, fee_noticed.other, SMALL),
+    OWN(suit_in_history, fee_noticed.other_code, TEXT),
+    OWN(suit_in_history, fee_noticed.first_paid_on, DATE),
+    OWN(suit_in_history, fee_credited, SUM),
+    {0}};
+static const struct json_field_to_member_mapping receipt_members[] = {
+    OWN(suit_recovered_payment, on, DATE),
+    PART(principal),
+    PART(interest),
+    PART(costs),
+    PART(excess),
+    PART(unsplit),
+    OWN(suit_recovered_payment, is_judged, FLAG),
+    OWN(suit_recovered_payment, way, TEXT),
+    OWN(suit_recovered_payment, is_in_kind, FLAG),
+    OWN(suit_recovered_payment, payer, TEXT),
+    OWN(suit_recovered_payment, number, TEXT),
+    OWN(suit_recovered_payment, record, TEXT),
+    OWN(suit_recovered_payment, is_written_off, FLAG),
+    OWN(suit_recovered_payment, is_before_import, FLAG),
+    {0}};
+static const struct json_field_to_member_mapping payment_members[] = {
+    OWN(dated_sum, day, SMALL), OWN(dated_sum, amount, NUMBER), {0}};
+static const struct json_field_to_member_mapping fee_members[] = {OWN(fee_payment, kind, SMALL),
+                                                                  OWN(fee_payment, day, SMALL),
+                                                                  OWN(fee_payment, amount, NUMBER),
+                                                                  {0}};
+static const struct json_field_to_member_mapping notice_members[] = {
+    OWN(noticed_fee, kind, SMALL),      OWN(noticed_fee, on, DATE),
+    OWN(noticed_fee, until, DATE),      OWN(noticed_fee, asked, NUMBER),
+    OWN(noticed_fee, rest, NUMBER),     OWN(noticed_fee, payment_code, TEXT),
+    OWN(noticed_fee, has_lapsed, FLAG), {0}};
+static const struct json_field_to_member_mapping stop_members[] = {OWN(debt_stop, cause, SMALL),
+                                                                   OWN(debt_stop, since, DATE),
+                                                                   OWN(debt_stop, source, TEXT),
+                                                                   OWN(debt_stop, detail, TEXT),
+                                                                   {0}};
+static const struct json_field_to_member_mapping adjustment_members[] = {
+    OWN(debt_adjustment, day, SMALL),
+    OWN(debt_adjustment, amount, NUMBER),
+    OWN(debt_adjustment, principal, NUMBER),
+    {0}};
+
+/* --- encoding a loan's history as JSON -------------------------------------------------------- */
+
+/* Encodes of->list as the array of the same name in `json`, unless it is empty. */
+#define ENCODE_LIST(of, list, table, json, failed)                                                 \
+    if ((of)->list.n > 0) {                                                                        \
+        json_t *items = json_array();                                                              \
+        POOL_EACH(item, (of)->list)                                                                \
+            (failed) |= json_array_append_new(                                                     \
+                items, encode_mapped_members_as_json(table, item, json_object()));                 \
+        (failed) |= json_object_set_new(json, #list, items);                                       \
+    }
+
+static json_t *encode_suit(const struct suit_in_history *s)
+{
+    DEFER(json_unref) json_t *json = json_pack("{s:O*}", "judged", s->judgment_json);
+    int                       failed = 0;
+    ENCODE_LIST(s, receipts, receipt_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, payments, payment_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, overpayments, payment_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, other_fees, fee_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, moves, payment_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, refunds, payment_members, json, failed);
+    ENCODE_LIST(&s->fee_noticed, notices, notice_members, json, failed);
+    ENCODE_LIST(&s->judged.ledger, bookings_out, payment_members, json, failed);
+    ENCODE_LIST(&s->judged.ledger, waivers, payment_members, json, failed);
+    ENCODE_LIST(&s->judged, stops, stop_members, json, failed);
+    ENCODE_LIST(&s->totals, book_falls, payment_members, json, failed);
+    ENCODE_LIST(&s->totals.ledger, rises, payment_members, json, failed);
+    ENCODE_LIST(&s->totals.ledger, year_rests, payment_members, json, failed);
+    ENCODE_LIST(&s->judged, adjustments, adjustment_members, json, failed);
+    return failed != 0 ? NULL : encode_mapped_members_as_json(suit_members, s, json_incref(json));
+}
+
+json_t *loan_history_encode(const struct loan_history *h)
+{
+    DEFER(json_unref) json_t *json = encode_mapped_members_as_json(
+        loan_members, h,
+        json_pack("{s:[], s:[], s:[], s:[], s:[], s:[], s:[], s:{}}", "events", "checks", "remarks",
+                  "measures", "parties", "things", "notes", "suits"));
+    int failed = 0;
+#define APPEND(list, value) (failed |= json_array_append_new(json_object_get(json, list), value))
+    POOL_EACH(e, h->events) APPEND("events", loan_event_encode(e));
+    POOL_EACH(e, h->remarks) APPEND("remarks", loan_event_encode(e));
+    POOL_EACH(e, h->enforcement_steps) APPEND("measures", loan_event_encode(e));
+    POOL_EACH(p, h->parties)
+        APPEND("parties", encode_mapped_members_as_json(party_members, p, json_object()));
+    POOL_EACH(t, h->things)
+        APPEND("things", encode_mapped_members_as_json(asset_members, t, json_object()));
+    POOL_EACH(n, h->notes)
+        APPEND("notes", encode_mapped_members_as_json(note_members, n, json_object()));
+    POOL_EACH(c, h->checks)
+        APPEND("checks", encode_mapped_members_as_json(check_members, c, json_object()));
+#undef APPEND
+    ENCODE_LIST(h, unsued_falls, payment_members, json, failed);
+    ENCODE_LIST(h, unsued_receipts, receipt_members, json, failed);
+    if (h->property != NULL) ENCODE_LIST(h->property, rows, property_members, json, failed);
+    POOL_EACH(s, h->suits)
+        failed |= json_object_set_new(json_object_get(json, "suits"), s->reference, encode_suit(s));
+    return failed == 0 ? json_incref(json) : NULL;
+}
+
+/* --- decoding a loan's history from JSON ------------------------------------------------------ */
+
+static void decode_events(const json_t *list, struct loan_event_list *out)
+{
+    JSON_EACH(item, list) {
+        struct loan_event e = loan_event_decode(item, &out->pool);
+        /* An earlier release's cache has the place of an undated event as its day. */
+        if (e.on.year != 0 && (e.place.year != 0 || bytes_equal_c_string(e.code, UNKNOWN_DAY_CODE)))
+            unknown_days_mark_event(&e);
+        POOL_APPEND(&out->pool, *out, &e);
+    }
+}
+
+/* Decodes the JSON array with the name `list` into the struct member of the same name, of->list.
+ * The items are allocated in the memory pool of the history `h`. */
+#define DECODE_LIST(h, of, list, table, json)                                                      \
+    JSON_EACH(encoded, json_object_get(json, #list)) {                                             \
+        typeof(*(of)->list.all) item = {0};                                                        \
+        decode_json_into_mapped_members(table, encoded, &(h)->pool, &item);                        \
+        POOL_APPEND(&(h)->pool, (of)->list, &item);                                                \
+    }
+
+static void decode_cached_suit(const json_t *cached, struct loan_history *h,
+                               struct suit_in_history *suit)
+{
+    decode_json_into_mapped_members(suit_members, cached, &h->pool, suit);
+    /* An older release's cache has no result, and no stop for the lack of one. */
+    if (suit->course.appeal_decided_on.year != 0 && suit->course.remanded_on.year == 0 &&
+        suit->course.appeal_result == RESULT_ABSENT)
+        suit->course.appeal_result = RESULT_DATA;
+    DECODE_LIST(h, suit, receipts, receipt_members, cached);
+    DECODE_LIST(h, &suit->fee_entered, payments, payment_members, cached);
+    DECODE_LIST(h, &suit->fee_entered, overpayments, payment_members, cached);
+    DECODE_LIST(h, &suit->fee_entered, other_fees, fee_members, cached);
+    DECODE_LIST(h, &suit->fee_entered, moves, payment_members, cached);
+    DECODE_LIST(h, &suit->fee_entered, refunds, payment_members, cached);
+    DECODE_LIST(h, &suit->fee_noticed, notices, notice_members, cached);
+    DECODE_LIST(h, &suit->judged.ledger, bookings_out, payment_members, cached);
+    DECODE_LIST(h, &suit->judged.ledger, waivers, payment_members, cached);
+    suit->judgment_json = json_incref(json_object_get(cached, "judged"));
+    restore_judgment_details_from_json(h, suit);
+    DECODE_LIST(h, &suit->judged, stops, stop_members, cached);
+    DECODE_LIST(h, &suit->totals, book_falls, payment_members, cached);
+    DECODE_LIST(h, &suit->totals.ledger, rises, payment_members, cached);
+    DECODE_LIST(h, &suit->totals.ledger, year_rests, payment_members, cached);
+    DECODE_LIST(h, &suit->judged, adjustments, adjustment_members, cached);
+    POOL_EACH(stop, suit->judged.stops) {
+        if (stop->cause == 4 || stop->cause == 31) stop->cause = STOP_DEDUCTION_UNSTATED;
+        if (stop->cause >= STOP_CAUSES) stop->cause = STOP_MARKED; /* from a newer release */
+    }
+}
+
+enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
+{
+    DEFER(loan_history_free) struct loan_history *h = loan_history_new();
+    const char                                   *reference;
+    json_t                                       *cached;
+    if (!json_is_object(json)) return GZ_CORRUPT;
+    if (h == NULL) return GZ_MEMORY;
+    decode_json_into_mapped_members(loan_members, json, &h->pool, h);
+    decode_events(json_object_get(json, "events"), &h->events);
+    decode_events(json_object_get(json, "remarks"), &h->remarks);
+    decode_events(json_object_get(json, "measures"), &h->enforcement_steps);
+    DECODE_LIST(h, h, parties, party_members, json);
+    loan_history_label_parties(h);
+    DECODE_LIST(h, h, things, asset_members, json);
+    struct case_property property = {0};
+    DECODE_LIST(h, &property, rows, property_members, json);
+    if (property.rows.n > 0 && case_property_open(h) != NULL) *h->property = property;
+    DECODE_LIST(h, h, checks, check_members, json);
+    DECODE_LIST(h, h, notes, note_members, json);
+    DECODE_LIST(h, h, unsued_falls, payment_members, json);
+    DECODE_LIST(h, h, unsued_receipts, receipt_members, json);
+    json_object_foreach(json_object_get(json, "suits"), reference, cached) {
+        struct suit_in_history *suit = loan_history_get_or_add_suit(h, reference);
+        if (suit == NULL) return GZ_MEMORY;
+        decode_cached_suit(cached, h, suit);
+    }
+    suit_fees_settle_undecided(h);
+    TRY(loan_history_check_out_of_memory(h));
+    *out = h;
+    h = NULL;
+    return GZ_OK;
+}
+
+/* --- copying the outline of a history --------------------------------------------------------- */
+
+static struct bytes copy_name(struct bytes name, struct memory_pool *pool)
+{
+    return name.n == 0 ? (struct bytes){0} : bytes_str(pool_copy_string(pool, name));
+}
+
+static struct identifier_list copy_names(struct identifier_list names, struct memory_pool *pool)
+{
+    struct identifier_list copy = {0};
+    POOL_EACH(name, names) POOL_APPEND(pool, copy, (struct bytes[]){copy_name(*name, pool)});
+    return copy;
+}
+
+static const char *copy_text(const char *text, struct memory_pool *pool)
+{
+    return text == NULL ? "" : pool_copy_string(pool, bytes_str(text));
+}
+
+static void copy_mapped_members(const struct json_field_to_member_mapping *table, const void *from,
+                                struct memory_pool *pool, void *to)
+{
+    for (const struct json_field_to_member_mapping *m = table; m->name != NULL; m++) {
+        const void *old = (const char *)from + m->offset;
+        void       *at = (char *)to + m->offset;
+        switch (m->type) {
+        case AS_TEXT: *(const char **)at = copy_text(*(const char *const *)old, pool); break;
+        case AS_NAME: *(struct bytes *)at = copy_name(*(const struct bytes *)old, pool); break;
+        case AS_NAMES:
+            *(struct identifier_list *)at = copy_names(*(const struct identifier_list *)old, pool);
+            break;
+        case AS_DATE: memcpy(at, old, sizeof(struct date)); break;
+        case AS_FLAG: memcpy(at, old, sizeof(bool)); break;
+        case AS_NUMBER: memcpy(at, old, sizeof(int64_t)); break;
+        case AS_SMALL: memcpy(at, old, sizeof(int32_t)); break;
+        case AS_SUM: memcpy(at, old, sizeof(struct optional_amount)); break;
+        case AS_CHOICE: memcpy(at, old, sizeof(enum loan_event_multiple_choice_value)); break;
+        }
+    }
+}
+
+/* The copy has no room to spare, so nothing may be appended to it. */
+#define COPY_LIST(from, to, list, table, pool)                                                     \
+    if ((from)->list.n > 0)                                                                        \
+        (to)->list.all = pool_alloc(pool, (from)->list.n * sizeof *(to)->list.all);                \
+    for (; (to)->list.all != NULL && (to)->list.n < (from)->list.n; (to)->list.n++)                \
+    copy_mapped_members(table, &(from)->list.all[(to)->list.n], pool, &(to)->list.all[(to)->list.n])
+
+/* Copies what enforcement_agreement_of and judgment_instalment_status read. */
+static void copy_instalments(const struct suit_in_history *from, struct memory_pool *pool,
+                             struct suit_in_history *to)
+{
+    const struct judgment_debt_terms *terms = &from->judged.terms;
+    struct dated_sums                 instalments = {0};
+    if (from->part == NULL) return;
+    POOL_EACH(entry, from->entries) {
+        if (!judgment_entry_is_in_force(entry, ENTRY_IS_AGREEMENT)) continue;
+        struct judgment_entry agreement = {ENTRY_IS_AGREEMENT, .is_in_force = true,
+                                           .record = copy_text(entry->record, pool),
+                                           .on = entry->on};
+        COPY_LIST(entry, &agreement, instalments, payment_members, pool);
+        POOL_APPEND(pool, to->entries, &agreement);
+    }
+    if (to->entries.n + terms->instalments_n == 0) return;
+    to->part = pool_alloc(pool, sizeof *to->part);
+    for (size_t i = 0; i < terms->instalments_n; i++)
+        POOL_APPEND(pool, instalments, &terms->instalments[i]);
+    to->judged.terms = (struct judgment_debt_terms){.deducted_until = terms->deducted_until,
+                                                    .is_accelerated = terms->is_accelerated,
+                                                    .instalments_n = instalments.n,
+                                                    .instalments = instalments.all};
+    POOL_EACH(r, terms->restarts)
+        if (r->credited != 0)
+            POOL_APPEND(pool, to->judged.terms.restarts,
+                        (&(struct debt_restart){r->day, .credited = r->credited}));
+    COPY_LIST(from, to, judged.recoveries, payment_members, pool);
+}
+
+static void copy_outline_of_suit(const struct suit_in_history *from, struct memory_pool *pool,
+                                 struct suit_in_history *to)
+{
+    to->reference = copy_text(from->reference, pool);
+    to->fees = from->fees;
+    COPY_LIST(from, to, receipts, receipt_members, pool);
+    COPY_LIST(from, to, fee_entered.payments, payment_members, pool);
+    COPY_LIST(from, to, fee_entered.other_fees, fee_members, pool);
+    COPY_LIST(from, to, fee_entered.refunds, payment_members, pool);
+    COPY_LIST(from, to, fee_noticed.notices, notice_members, pool);
+    COPY_LIST(from, to, totals.book_falls, payment_members, pool);
+    COPY_LIST(from, to, totals.ledger.rises, payment_members, pool);
+    COPY_LIST(from, to, totals.ledger.year_rests, payment_members, pool);
+    COPY_LIST(from, to, judged.adjustments, adjustment_members, pool);
+    copy_instalments(from, pool, to);
+}
+
+enum gz_err loan_history_outline(const struct loan_history *whole, struct loan_history **out)
+{
+    DEFER(loan_history_free) struct loan_history *h = loan_history_new();
+    if (h == NULL) return GZ_MEMORY;
+    copy_mapped_members(loan_members, whole, &h->pool, h);
+    COPY_LIST(whole, h, suits, suit_members, &h->pool);
+    for (size_t i = 0; i < h->suits.n; i++)
+        copy_outline_of_suit(&whole->suits.all[i], &h->pool, &h->suits.all[i]);
+    COPY_LIST(whole, h, parties, party_members, &h->pool);
+    loan_history_label_parties(h);
+    if (whole->property != NULL && case_property_open(h) != NULL) {
+        COPY_LIST(whole->property, h->property, rows, property_members, &h->pool);
+    }
+    COPY_LIST(whole, h, checks, check_members, &h->pool);
+    COPY_LIST(whole, h, unsued_falls, payment_members, &h->pool);
+    COPY_LIST(whole, h, unsued_receipts, receipt_members, &h->pool);
+    POOL_EACH(e, whole->remarks) loan_event_list_add(&h->remarks, *e);
+    POOL_EACH(e, whole->enforcement_steps) loan_event_list_add(&h->enforcement_steps, *e);
+    TRY(loan_history_check_out_of_memory(h));
+    *out = h;
+    h = NULL;
+    return GZ_OK;
+}

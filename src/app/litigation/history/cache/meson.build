@@ -1,0 +1,3 @@
+app_sources += files(
+  'loan_history_json.c',
+)

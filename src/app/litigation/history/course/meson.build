@@ -1,0 +1,15 @@
+app_sources += files(
+  'case_members.c',
+  'confirmed_balance.c',
+  'court_fee_payments.c',
+  'enforcement_measure.c',
+  'entered_service.c',
+  'entry_parser.c',
+  'operative_part_from_court.c',
+  'paper_doubts.c',
+  'presumed_effect.c',
+  'received_decision.c',
+  'suit_decision.c',
+  'suit_progress.c',
+  'unknown_days.c',
+)

@@ -1,0 +1,11 @@
+app_sources += files(
+  'case_balances.c',
+  'claim_beside_paper.c',
+  'debt_json.c',
+  'filed_claim.c',
+  'loan_debt.c',
+  'money_received_for_suit.c',
+  'omitted_delay.c',
+  'plan_status.c',
+  'suit_fees.c',
+)

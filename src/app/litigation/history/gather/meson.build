@@ -1,0 +1,11 @@
+app_sources += files(
+  'court_reported_appeal.c',
+  'docket_date_conflicts.c',
+  'docket_to_history_events.c',
+  'fee_entries.c',
+  'liable_parties_and_collateral.c',
+  'manual_loan_events.c',
+  'property_sources.c',
+  'record_events.c',
+  'suit_details.c',
+)

@@ -1,0 +1,144 @@
+#include "app/litigation/history/gather/suit_details.h"
+
+#include <stdio.h>
+
+#include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/state/debt_stop.h"
+#include "base/wiped_buf.h"
+#include "litigation/suit_draft_state.h"
+
+enum gz_err other_borrower_add_to_history(const struct loan_facts *f, struct loan_history *h)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    h->ledger_questions = ledger_conflict_questions(f, &h->pool);
+    if (!h->ledger_questions.is_open || h->suits.n == 0) return GZ_OK;
+    TRY(buf_add_all(&text, "台账的借款人是", h->borrower, "，同一合同编号下另有借款人",
+                    h->ledger_questions.all[0].subject, "的记录。"));
+    discrepancy_add_to_history(
+        h,
+        (struct discrepancy_to_verify){CHECK_OTHER_BORROWER, h->suits.all[h->suits.n - 1].reference,
+                                       "", .since = h->ledger_questions.since},
+        buf_bytes(&text));
+    POOL_EACH(suit, h->suits)
+        if (suit->judgment_json != NULL)
+            debt_stop_add(h, suit,
+                          (struct debt_stop){STOP_OTHER_BORROWER, .detail = "请复核人划分记录。"});
+    return GZ_OK;
+}
+
+/* Returns the last day on which the party signed for receipt of the court settlement (调解书), or 0
+ * if the party has not signed. */
+static int32_t day_party_signed_settlement(const struct loan_history *h, const char *suit,
+                                           const char *party)
+{
+    int32_t day = 0;
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_SETTLEMENT_SERVED && bytes_equal_c_string(e->suit, suit) &&
+            bytes_equal_c_string(e->party, party) && loan_event_days_since_1970(e) > day)
+            day = loan_event_days_since_1970(e);
+    return day;
+}
+
+/* Returns the day on which the last party signed for the court settlement (调解书), or 0 while the
+ * bank or a defendant has not signed.
+ * LAW 民事诉讼法#100 */
+static int32_t day_all_signed_settlement(const struct loan_history *h, const char *suit)
+{
+    int32_t last = day_party_signed_settlement(h, suit, EVENT_BANK);
+    POOL_EACH(party, h->parties) {
+        if (last == 0 || !suit_has_current_defendant(h, suit, party->key)) continue;
+        const int32_t own = day_party_signed_settlement(h, suit, party->key);
+        if (own == 0 || own > last) last = own;
+    }
+    return last;
+}
+
+void settlement_derive_effective_dates(struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits) {
+        const char *reference = suit->reference;
+        if (suit->settlement_signature_record == NULL) continue;
+        const int32_t last = day_all_signed_settlement(h, reference);
+        if (last == 0 || suit_last_event_of_kinds(h, reference, ON(EFFECTIVE)) != NULL) continue;
+        loan_event_list_add(&h->events,
+                            (struct loan_event){EVENT_EFFECTIVE, date_of_days(last),
+                                                .suit = bytes_str(reference),
+                                                .record = suit->settlement_signature_record});
+    }
+}
+
+static void add_served_complaint(struct loan_history *h, struct bytes note, struct date served_on)
+{
+    struct served_complaint served = {.day = days_since_1970_or_zero(served_on)};
+    (void)snprintf(served.note, sizeof served.note, "%.*s", (int)note.n, (const char *)note.p);
+    POOL_APPEND(&h->pool, h->served_complaints, &served);
+}
+
+/* The complaint may have been served at any time since its filing. The bank's own periods therefore
+ * run from the filing, although its debt does not. */
+static void start_periods_at_filing(struct loan_history *h, struct bytes note, struct date filed_on)
+{
+    const struct note_asset_or_party_key key = note_asset_or_party_key_from_name(note);
+    loan_event_list_add(&h->events,
+                        (struct loan_event){EVENT_CALLED, filed_on, .note = bytes_str(key.text)});
+}
+
+void due_by_complaint_follow_suits(struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits) {
+        if (suit->declaration.notes.n == 0) continue;
+        const struct date filed_on =
+            loan_event_date(suit_last_event_of_kinds(h, suit->reference, ON(FILED)));
+        const struct date served_on = due_by_complaint_service_day(h, suit->reference);
+        suit->declaration.awaits_service =
+            filed_on.year != 0 && served_on.year == 0 &&
+            suit_event_ending_without_judgment(h, suit->reference) == NULL;
+        POOL_EACH(note, suit->declaration.notes) {
+            if (served_on.year != 0) add_served_complaint(h, *note, served_on);
+            if (suit->declaration.awaits_service) start_periods_at_filing(h, *note, filed_on);
+        }
+    }
+}
+
+/* A ledger lists a loan's parties, and its import presumes that all were sued. Once its suit has
+ * ended without a judgment, an omission concerns the next one. */
+static bool is_wrongly_listed(const struct loan_history *h, const char *suit, struct bytes key)
+{
+    const struct party_in_history *p =
+        loan_history_party_by_key(h, loan_event_text_as_c_string(key));
+    return p->is_mistaken || (p->is_omitted && suit_reference_is_imported(suit) &&
+                              suit_event_ending_without_judgment(h, suit) == NULL);
+}
+
+void entered_suit_correct_defendants(struct loan_history *h)
+{
+    POOL_EACH(e, h->events) {
+        const char *suit = loan_event_text_as_c_string(e->suit);
+        size_t      kept = 0;
+        if (e->kind != EVENT_FILED || !suit_reference_is_entered(suit)) continue;
+        POOL_EACH(key, e->parties)
+            if (!is_wrongly_listed(h, suit, *key)) e->parties.all[kept++] = *key;
+        e->parties.n = kept;
+    }
+}
+
+struct optional_amount suit_totals_read_amount(const struct loan_facts     *f,
+                                               const struct voucher_record *r, const char *field)
+{
+    struct optional_amount amount = {0};
+    amount.is_known = money_decode(loan_field_value(f, r, field), &amount.sum) == GZ_OK;
+    return amount;
+}
+
+void suit_totals_add_claims(const struct loan_facts *f, struct loan_history *h)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!record_is_current_and_of_kind(f, r, TOTALS_KIND)) continue;
+        POOL_EACH(suit, h->suits)
+            if (suit->is_entered &&
+                bytes_equal_c_string(loan_field_value(f, r, "suit"), suit->reference))
+                suit->totals.claimed = suit_totals_read_amount(f, r, "claimed");
+    }
+}

@@ -1,7 +1,0 @@
-/* The things that the bank has asked a court to freeze, with its complaint or in a motion. */
-#pragma once
-#include "app/litigation/history/loan_history.h"
-
-/* Adds those of one suit to the history's property. A text that cannot be read adds none, so that
- * it costs the loan no deadline. Call it without the key lock. */
-enum gz_err requested_assets_add(struct loaded_suit *suit, struct loan_history *h);

@@ -1,0 +1,15 @@
+app_sources += files(
+  'agreed_repayment_plan.c',
+  'booked_payments.c',
+  'judged_contract.c',
+  'judgment_remainder.c',
+  'judgments.c',
+  'money_doubts.c',
+  'open_stops.c',
+  'paper_stops.c',
+  'payment_places.c',
+  'property_rows.c',
+  'suit_recovered_payment.c',
+  'suit_totals.c',
+  'unknown_cash.c',
+)

@@ -1,0 +1,4 @@
+app_sources += files(
+  'entered_suit.c',
+  'suit_at_court.c',
+)
