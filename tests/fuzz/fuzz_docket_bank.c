@@ -5,7 +5,6 @@
 #include "app/decoded_filing_status.h"
 #include "app/docket_decoding.h"
 #include "app/litigation/filing/update_filing_state.h"
-#include "app/litigation/filing/resubmit_filings_lost_by_court.h"
 #include "app/litigation/filing/defendant_deadlines.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/history/gather/docket_to_history_events.h"

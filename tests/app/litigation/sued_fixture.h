@@ -3,6 +3,7 @@
 #pragma once
 #include "app/litigation/filing/filing_encryption.h"
 #include "app/litigation/filing/resubmit_filings_lost_by_court.h"
+#include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/life_fixture.h"
 #include "app/litigation/suit/suit_content_encryption.h"
 #include "store/people/user_account.h"

@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 
-#include "app/litigation/filing/upload_filing_files.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "host/request_pacer.h"

@@ -6,7 +6,7 @@
 #include "litigation/court_api_capabilities.h"
 #include "store/litigation/bank_sync_state_with_court.h"
 
-enum { COURT_CODE_MAX = 16 };
+enum { COURT_CODE_MAX = 16, UPLOAD_PIECE_MAX = 4 * 1024 * 1024 };
 
 /* Parses the stored copy of the courts' filing rules. Returns a new reference, or NULL if the rules
  * have not been fetched yet. */

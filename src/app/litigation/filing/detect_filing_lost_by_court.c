@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/litigation/filing/resubmit_filings_lost_by_court.h"
+#include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
 #include "store/litigation/website_filing.h"
 #include "store/litigation/suit_table.h"

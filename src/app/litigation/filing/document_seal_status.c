@@ -3,7 +3,6 @@
 #include <stdio.h>
 
 #include "app/litigation/filing/review_suit_draft.h"
-#include "app/litigation/filing/electronic_seal_client.h"
 #include "app/record/loan_text_encryption.h"
 #include "base/refusal.h"
 #include "base/text.h"

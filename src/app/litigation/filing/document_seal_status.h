@@ -14,6 +14,25 @@
 /* An application for enforcement has a sheet for each of its case's loans (CASE_LOANS_MAX). */
 enum { SUIT_PAPERS_MAX = 74, PAPER_TITLE_SIZE = 128 };
 
+struct scan_batch_queue;
+/* The configuration for putting the bank's seal on documents, shared between threads. */
+struct official_seal_config {
+    bool                    is_required; /* unsealed documents may not be filed */
+    /* The signing service's address; NULL if there is no such service */
+    const char             *url;
+    /* The signing service's bearer token; empty if none is needed */
+    struct buf              token;
+    struct signature_roots *roots;
+    unsigned                timeout_ms; /* the timeout per document */
+    _Atomic int64_t         fail_fast_until_ms;
+    struct scan_batch_queue
+        *scan_batches; /* the queue of uploaded scans; borrowed, and may be NULL */
+};
+static inline bool official_seals_are_required(const struct litigation_context *l)
+{
+    return l->sealing != NULL && l->sealing->is_required;
+}
+
 struct document_seal_status {
     char         name[PAPER_TITLE_SIZE]; /* the file name, such as "complaint.pdf" */
     /* The title, such as 起诉状 (complaint); unique within a suit. */

@@ -2,8 +2,6 @@
  * docs/dev/litigation.md describes the request. Responses are not trusted, but verified with
  * pdf_seal.h. */
 #pragma once
-#include <stdatomic.h>
-
 #include "app/litigation/filing/document_seal_status.h"
 
 enum {
@@ -12,24 +10,6 @@ enum {
     SEAL_SILENCE_MS = 2000,           /* after a timeout, requests fail at once for this long */
 };
 
-struct scan_batch_queue;
-/* The configuration for putting the bank's seal on documents, shared between threads. */
-struct official_seal_config {
-    bool                    is_required; /* unsealed documents may not be filed */
-    /* The signing service's address; NULL if there is no such service */
-    const char             *url;
-    /* The signing service's bearer token; empty if none is needed */
-    struct buf              token;
-    struct signature_roots *roots;
-    unsigned                timeout_ms; /* the timeout per document */
-    _Atomic int64_t         fail_fast_until_ms;
-    struct scan_batch_queue
-        *scan_batches; /* the queue of uploaded scans; borrowed, and may be NULL */
-};
-static inline bool official_seals_are_required(const struct litigation_context *l)
-{
-    return l->sealing != NULL && l->sealing->is_required;
-}
 /* Sets *out if this suit's documents need the bank's seal: by configuration, or because the cover
  * letter of its supplement (补正说明) promises the court sealed documents. */
 enum gz_err suit_requires_official_seals(const struct litigation_context *l, struct loaded_suit *s,

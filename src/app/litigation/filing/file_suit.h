@@ -92,11 +92,3 @@ enum gz_err follow_up_filing_enqueue(const struct litigation_context *l, const s
 /* Returns GZ_CONFLICT, explained in *why, if a file exceeds the court's size limit. */
 enum gz_err filing_check_sizes(const struct litigation_context *l, const struct filing_package *p,
                                struct buf *why);
-/* Abandons a filing of any kind, in the caller's transaction. If the court has or may still get the
- * filing, *is_abandoned is false and *why says so. */
-enum gz_err filing_abandon(struct db *db, struct filing *f, bool *is_abandoned, struct buf *why);
-/* Abandons the suit's filing, in the caller's transaction. That is possible before the court has
- * the suit, or after the court has finished with it. Otherwise *is_abandoned is false, and *why
- * says that the suit may be in transit or is at the court. */
-enum gz_err suit_abandon_filing(struct db *db, const struct suit *s, bool *is_abandoned,
-                                struct buf *why);

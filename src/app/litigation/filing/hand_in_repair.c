@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "app/evidence/enter_record_by_hand.h"
-#include "app/litigation/filing/file_suit.h"
+#include "app/litigation/filing/waiting_filing.h"
 #include "app/litigation/history/acts/hand_in.h"
 #include "app/litigation/history/acts/loan_sources.h"
 #include "app/litigation/history/acts/manual_entries.h"

@@ -6,7 +6,6 @@
 #include "app/litigation/filing/detect_filing_lost_by_court.h"
 #include "app/litigation/filing/update_filing_state.h"
 #include "app/litigation/filing/filings_known_only_to_court.h"
-#include "app/litigation/filing/resubmit_filings_lost_by_court.h"
 #include "app/record/notice_lost_time.h"
 #include "base/text.h"
 #include "host/alarm.h"

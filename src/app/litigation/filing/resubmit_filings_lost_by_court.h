@@ -5,12 +5,6 @@
 #include "app/litigation/litigation_context.h"
 #include "store/people/user_account.h"
 
-/* Returns true if the stored court status has a docket entry that the new status lacks. */
-bool        docket_has_lost_entries(const json_t *stored_status, const json_t *new_status);
-/* Marks filing f as lost by the court. Saves the last status that the court had reported for it,
- * and raises an alarm and a staff task. Call this in a transaction. */
-enum gz_err filing_mark_lost_by_court(struct db *db, const struct filing *f);
-
 /* Queues again, in order, all filings of this suit that the court has lost. *has_resubmitted says
  * whether there were any. */
 enum gz_err suit_resubmit_lost_filings(const struct litigation_context *l, const struct account *by,

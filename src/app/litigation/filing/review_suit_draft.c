@@ -6,7 +6,7 @@
 #include "app/litigation/correction/suit_changes_since_draft.h"
 #include "app/litigation/deadline/screen_suit_for_expired_rights.h"
 #include "app/litigation/draft/render_suit_documents.h"
-#include "app/litigation/filing/file_suit.h"
+#include "app/litigation/filing/waiting_filing.h"
 #include "app/litigation/history/views/suit_at_court.h"
 #include "app/litigation/suit/suit_content_encryption.h"
 #include "app/loan/join_matters.h"

@@ -5,18 +5,19 @@
 #include "app/decoded_filing_status.h"
 #include "app/docket_decoding.h"
 #include "app/litigation/filing/staff_tasks_from_docket.h"
-#include "app/litigation/filing/resubmit_filings_lost_by_court.h"
 #include "app/litigation/filing/task_to_answer_defendant_documents.h"
 #include "base/money.h"
 #include "base/text.h"
 #include "core/receipt.h"
 #include "host/alarm.h"
 #include "host/host.h"
+#include "host/json_ref.h"
 #include "host/json_text.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case/settlement_request_replies.h"
 #include "litigation/filing_receipt.h"
 #include "store/litigation/filing_todo.h"
+#include "store/litigation/kept_status.h"
 #include "store/litigation/motion_row.h"
 
 /* --- applying an event to a filing ------------------------------------------------------------ */
@@ -124,6 +125,77 @@ enum gz_err filing_apply_event_and_commit(struct db *db, int64_t id, struct fili
     TRY(filing_apply_event(db, &f, e, &p, &act, NULL));
     TRY(drop_efiling_if_filed_on_paper(db, &f));
     return db_commit(db);
+}
+
+/* --- marking a filing as lost by the court ---------------------------------------------------- */
+
+bool docket_has_lost_entries(const json_t *stored_status, const json_t *new_status)
+{
+    const json_t *stored_docket = json_object_get(stored_status, "docket"),
+                 *new_docket = json_object_get(new_status, "docket");
+    JSON_EACH(item, stored_docket)
+        if (!docket_has_entry(new_docket, item)) return true;
+    return false;
+}
+
+static enum gz_err detect_task_about_lost_filing(void *ctx, const struct filing_todo *t)
+{
+    if (t->task == FILING_TASK_VANISHED) *(bool *)ctx = true;
+    return GZ_OK;
+}
+
+enum gz_err filing_is_marked_lost(struct db *db, int64_t id, bool *out)
+{
+    *out = false;
+    return filing_todo_list(db, id, detect_task_about_lost_filing, out);
+}
+
+/* Writes a filing's saved court status to `out` as JSON, with any additional docket entries of
+ * `new_status` appended. */
+static enum gz_err write_status_with_merged_docket(const json_t *saved, const json_t *new_status,
+                                                   struct buf *out)
+{
+    DEFER(json_unref) json_t *all = json_deep_copy(saved);
+    json_t                   *docket = json_object_get(all, "docket");
+    JSON_EACH(entry, json_object_get(new_status, "docket"))
+        if (!docket_has_entry(docket, entry) && json_array_append(docket, entry) != 0)
+            return GZ_MEMORY;
+    char *text = all == NULL ? NULL : json_dumps(all, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    const enum gz_err e = buf_add_str(out, text);
+    free(text);
+    return e;
+}
+
+/* Saves the court's last status of filing f for resubmission. If a status was already saved after
+ * an earlier loss, the two dockets are merged, so that no entry is lost. */
+static enum gz_err save_status_of_lost_filing(struct db *db, const struct filing *f)
+{
+    DEFER(kept_status_fini) struct kept_status old = {0}, now = {0};
+    const enum gz_err                          e = kept_status_get(db, f->id, &old);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    DEFER(json_unref) json_t *kept = json_parse(buf_bytes(&old.status));
+    DEFER(json_unref) json_t *last = json_parse(buf_bytes(&f->status));
+    if (docket_has_lost_entries(kept, last))
+        TRY(write_status_with_merged_docket(kept, last, &now.status));
+    else TRY(buf_add(&now.status, buf_bytes(&f->status)));
+    now.filing_id = f->id;
+    now.kept_ms = time_to_ms(clock_now());
+    return kept_status_put(db, &now);
+}
+
+/* Marks the filing as lost by the court. If an earlier loss is still unresolved, the status saved
+ * then is kept, because it is the more complete one. */
+enum gz_err filing_mark_lost_by_court(struct db *db, const struct filing *f)
+{
+    const struct filing_todo t = {
+        .filing_id = f->id, .task = FILING_TASK_VANISHED, .raised_ms = time_to_ms(clock_now())};
+    bool has_task = false;
+    TRY(filing_is_marked_lost(db, f->id, &has_task));
+    alarm_raise(ALARM_FILING_VANISHED, "", "filing",
+                "the court has lost a filing, or entries of it reference=%s", f->reference);
+    if (!has_task) TRY(save_status_of_lost_filing(db, f));
+    return filing_todo_put(db, &t);
 }
 
 /* --- applying the court's statuses ------------------------------------------------------------ */

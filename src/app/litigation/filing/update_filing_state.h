@@ -21,6 +21,13 @@ enum gz_err filing_apply_event(struct db *db, struct filing *f, struct filing_ev
                                const struct filing_event_data *p, enum filing_action_kind *act,
                                enum filing_staff_task *raised_task);
 
+/* Returns true if the stored court status has a docket entry that the new status lacks. */
+bool        docket_has_lost_entries(const json_t *stored_status, const json_t *new_status);
+/* Marks filing f as lost by the court. Saves the last status that the court had reported for it,
+ * and raises an alarm and a staff task. Call this in a transaction. */
+enum gz_err filing_mark_lost_by_court(struct db *db, const struct filing *f);
+enum gz_err filing_is_marked_lost(struct db *db, int64_t id, bool *out);
+
 /* Checks that the status carries a valid court receipt for this filing. On failure *why is a reason
  * for the log. */
 enum gz_err filing_verify_status_receipt(const struct court *court, const struct filing *f,

@@ -8,10 +8,7 @@
 #include "store/litigation/filing.h"
 #include "store/litigation/files_attached_to_filing.h"
 
-enum {
-    UPLOAD_PIECE_MAX = 4 * 1024 * 1024,
-    UPLOAD_KEPT_DAYS = 6 /* the court keeps unused uploads for 7 days */
-};
+enum { UPLOAD_KEPT_DAYS = 6 }; /* The court keeps unused uploads for 7 days. */
 
 struct filing_uploader {
     const struct bank    *bank;

@@ -1,6 +1,9 @@
 #include "app/litigation/filing/waiting_filing.h"
 
+#include "app/decoded_filing_status.h"
+#include "app/litigation/filing/apply_website_robot_report.h"
 #include "app/litigation/filing/loan_changes_after_filing.h"
+#include "app/litigation/filing/update_filing_state.h"
 #include "host/host.h"
 #include "store/litigation/filing_todo.h"
 
@@ -65,4 +68,31 @@ enum gz_err waiting_filing_clear(const struct litigation_context *l, int64_t fil
         is_redrafted ? "本案已重新起草，原材料未提交：请复核后再提交" : FILING_NOT_SENT;
     TRY(buf_add_str(why, reason));
     return filing_send_back_unsent(l->db, f.id, reason);
+}
+
+/* --- giving a filing up ----------------------------------------------------------------------- */
+
+enum gz_err filing_abandon(struct db *db, struct filing *f, bool *is_abandoned, struct buf *why)
+{
+    enum filing_staff_task  task = FILING_TASK_NONE;
+    enum filing_action_kind act;
+    TRY(website_robot_task_cancel_if_waiting(db, f, clock_now()));
+    TRY(filing_apply_event(db, f, (struct filing_event){.kind = FILING_DROP}, NULL, &act, &task));
+    *is_abandoned = f->context.state == FILING_DROPPED;
+    if (*is_abandoned) TRY(website_robot_task_discard(db, f->id, clock_now()));
+    return *is_abandoned ? GZ_OK : buf_add_str(why, filing_staff_task_message(task));
+}
+
+enum gz_err suit_abandon_filing(struct db *db, const struct suit *s, bool *is_abandoned,
+                                struct buf *why)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    const enum gz_err                e = filing_get(db, bytes_str(s->reference), &f);
+    *is_abandoned = true;
+    if (e == GZ_MISSING) return GZ_OK; /* the suit was never submitted */
+    TRY(e);
+    DEFER(court_status_fini) struct court_status status = {0};
+    TRY(court_status_parse(buf_bytes(&f.status), NULL, &status));
+    if (court_status_is_rejected_or_withdrawn(&status)) return GZ_OK;
+    return filing_abandon(db, &f, is_abandoned, why);
 }

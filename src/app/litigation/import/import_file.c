@@ -5,6 +5,7 @@
 #include "app/litigation/import/sheet_answer.h"
 #include "app/litigation/import/sheet_assignment.h"
 #include "app/litigation/import/sheet_debt_question.h"
+#include "app/litigation/import/sheet_mapping.h"
 #include "app/litigation/import/sheet_rows.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"

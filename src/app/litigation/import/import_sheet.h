@@ -1,8 +1,20 @@
-/* One sheet of an uploaded file (import_file.h), as typed rows. Texts live in the file's pool. */
+/* An uploaded file and its sheets as typed rows, which import_file.h reads. Texts live in the
+ * file's pool. */
 #pragma once
+#include "app/litigation/import/sheet_choices.h"
 #include "app/litigation/import/sheet_kind.h"
 #include "base/money.h"
+#include "base/time.h"
 #include "litigation/memory_pool.h"
+
+enum {
+    IMPORT_FILE_MAX = 64 * 1024 * 1024, /* of all files of an upload */
+    IMPORT_SHEETS_MAX = 64,
+    IMPORT_COLUMNS_MAX = CATALOG_COLUMNS_MAX,
+    IMPORT_ROWS_MAX = 200000,   /* of all sheets that are read */
+    IMPORT_CELLS_MAX = 7000000, /* their rows times their columns */
+};
+#define IMPORT_FILE_TOO_LARGE "表格超过 64 MB：请拆分后分别导入"
 
 /* A cell's values as records write them: 2026-03-05, 1200.00 in yuan, 6.525 in percent a year, or
  * a vocabulary's stored word. "" holds the place of a value that is not known. */
@@ -59,6 +71,47 @@ struct import_sheet {
     } passed_lines;              /* totals, signatures, repeated headings and the example */
     struct sheet_layout *layout; /* the reader's own */
     struct import_sheet *origin; /* of a view (row_view.h), or NULL */
+};
+
+struct import_upload {
+    struct bytes name, content; /* the name may be empty */
+};
+struct sheet_source {
+    const struct import_upload     *files; /* together they are read like one workbook */
+    size_t                          files_n;
+    const struct sheet_kind *const *kinds;      /* what a sheet may be; the list ends with NULL */
+    const struct sheet_choices     *choices;    /* what they do not name is guessed */
+    const struct sheet_choices     *remembered; /* of earlier files, or NULL */
+    /* The text of a mapping file, or empty. It assigns the columns of one sheet of the first kind,
+     * and nothing is guessed or remembered. */
+    struct bytes                    mapping;
+    struct time                     now;
+};
+
+struct import_file {
+    struct memory_pool pool;
+    struct {
+        struct import_sheet *all;
+        size_t               n;
+    } sheets; /* every visible one that is not empty */
+    struct {
+        struct import_fault *all;
+        size_t               n;
+    } faults;
+    struct {
+        const char **all;
+        size_t       n;
+    } skipped; /* Sentences that name the data outside those sheets' tables. */
+    /* A fault concerns more than its row, so no row may go ahead: a required column is missing, an
+     * amount is not confirmed, or a total differs. */
+    bool is_blocked;
+    bool awaits_confirmation; /* of an amount, a rate or a debt's sum */
+    bool awaits_typed_debt;   /* sheet_debt_question.h */
+    bool differs_from_total;  /* a row does not add up to its total, or that is not found */
+    /* All that was chosen, remembered or guessed. Store these with the
+     * file, so that it reads the same again, and remember them for the next. */
+    struct sheet_choices choices;
+    struct file_reading *reading; /* the reader's own */
 };
 
 /* In place of a column, for a fault of the whole row. */

@@ -6,7 +6,6 @@
 #include "app/litigation/import/import_records.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/loan_column.h"
-#include "app/litigation/import/repayment_reversal.h"
 #include "base/ascii.h"
 #include "base/identity_document.h"
 #include "base/words.h"
@@ -460,6 +459,27 @@ static void read_instalment(struct imported_loan *loan, struct import_place at)
 static bool is_borrowers_name(const struct imported_loan *loan, const char *name)
 {
     return loan->item->borrower != NULL && strcmp(loan->item->borrower, name) == 0;
+}
+
+static bool has_amount(const struct import_row *row, bool is_negative)
+{
+    for (size_t column = REPAID_TOTAL; column <= REPAID_COMPOUND; column++)
+        if (row->cells[column].is_negative == is_negative &&
+            strpbrk(import_row_text(row, column), "123456789") != NULL)
+            return true;
+    return false;
+}
+
+bool repayment_reversal_is_row(const struct import_row *row)
+{
+    return strcmp(import_row_text(row, REPAID_WAY), REPAID_REVERSAL) == 0 ||
+           import_row_text(row, REPAID_REVERSES)[0] != 0 || has_amount(row, true);
+}
+
+/* Whether the row has both negative and positive amounts. */
+static bool repayment_reversal_is_mixed(const struct import_row *row)
+{
+    return has_amount(row, true) && has_amount(row, false);
 }
 
 static void read_repayment(struct imported_loan *loan, struct import_place at)

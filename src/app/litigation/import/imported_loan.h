@@ -27,3 +27,5 @@ bool        imported_loan_is_of_company(const struct import_row *row);
 bool        imported_loan_is_main_role(struct bytes role);
 /* A firm's or a shop's credit code, or else the person's identity number, or "". */
 const char *imported_loan_party_number(const struct imported_entry *party);
+/* Whether the row says 冲正, names what it reverses, or has a negative amount. */
+bool        repayment_reversal_is_row(const struct import_row *row);

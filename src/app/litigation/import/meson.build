@@ -64,6 +64,7 @@ app_sources += files(
   'sheet_debt_survey.c',
   'sheet_export.c',
   'sheet_layout.c',
+  'sheet_mapping.c',
   'sheet_rows.c',
   'sheet_survey.c',
   'sheet_title.c',

@@ -11,26 +11,6 @@
 #define NUMBER         "transaction_no"
 #define NAME_START     "（"
 
-static bool has_amount(const struct import_row *row, bool is_negative)
-{
-    for (size_t column = REPAID_TOTAL; column <= REPAID_COMPOUND; column++)
-        if (row->cells[column].is_negative == is_negative &&
-            strpbrk(import_row_text(row, column), "123456789") != NULL)
-            return true;
-    return false;
-}
-
-bool repayment_reversal_is_row(const struct import_row *row)
-{
-    return strcmp(import_row_text(row, REPAID_WAY), REPAID_REVERSAL) == 0 ||
-           import_row_text(row, REPAID_REVERSES)[0] != 0 || has_amount(row, true);
-}
-
-bool repayment_reversal_is_mixed(const struct import_row *row)
-{
-    return has_amount(row, true) && has_amount(row, false);
-}
-
 bool repayment_reversal_has_real_number(const struct loan_revision  *r,
                                         const struct voucher_record *s)
 {

@@ -14,10 +14,6 @@ struct repayment_pairs {
     size_t                 n;
 };
 
-/* Whether the row says 冲正, names what it reverses, or has a negative amount. */
-bool        repayment_reversal_is_row(const struct import_row *row);
-/* Whether the row has both negative and positive amounts. */
-bool        repayment_reversal_is_mixed(const struct import_row *row);
 /* Whether a stored payment has a number that no import has made up for its reversal. */
 bool        repayment_reversal_has_real_number(const struct loan_revision  *r,
                                                const struct voucher_record *s);

@@ -3,7 +3,6 @@
 #include "app/litigation/import/balance_column.h"
 #include "app/litigation/import/case_column.h"
 #include "app/litigation/import/sheet_debt.h"
-#include "app/litigation/import/sheet_export.h"
 #include "base/words.h"
 #include "compliance/tripwire.h"
 #include "intake/column_mapping_guess.h"
@@ -54,11 +53,6 @@ bool sheet_assignment_knows(const void *kinds, struct bytes heading)
     for (const struct sheet_kind *const *k = kinds; *k != NULL; k++)
         if (find_usual_heading(*k, heading) != UNDECIDED) return true;
     return false;
-}
-
-bool sheet_assignment_expects(const struct sheet_column *column)
-{
-    return (column->traits & (COLUMN_REQUIRED | COLUMN_REQUIRED_HEADING)) != 0;
 }
 
 /* --- one attempt, with one kind --------------------------------------------------------------- */

@@ -22,8 +22,6 @@ enum gz_err sheet_assignment_make_all(struct import_file *f);
 /* Returns what a person chose for this sheet, or for the last one with its headings, or NULL. */
 const struct sheet_choice *sheet_assignment_chosen(const struct import_sheet *s);
 const struct sheet_choice *sheet_assignment_remembered(const struct import_sheet *s);
-/* Whether a sheet of the kind usually has the column. */
-bool                       sheet_assignment_expects(const struct sheet_column *column);
 /* Whether the sheet lacks a field without which it cannot be read. */
 bool                       sheet_assignment_lacks(const struct import_sheet *s, size_t field);
 /* Appends the headings of the required columns that the sheet lacks, separated by 、. */

@@ -13,7 +13,7 @@
 #include "intake/typed_cell.h"
 #include "litigation/suit_field_schema.h"
 
-enum { VALUES_MAX = 30, NOTED_WORDS_MAX = 2000, WAN_POWER = 4 };
+enum { VALUES_MAX = 30, NOTED_WORDS_MAX = 2000 };
 
 /* One cell while it is read. */
 struct cell_reading {

@@ -2,9 +2,6 @@
 #pragma once
 #include "app/litigation/import/import_file.h"
 
-/* The heading of the causes in a file of refused rows. The reader leaves this column out. */
-#define SHEET_CAUSES_HEADING "未导入原因"
-
 /* One sheet for each kind, with its headings and an example. The list ends with NULL. */
 enum gz_err sheet_export_template(const struct sheet_kind *const *kinds, struct buf *xlsx);
 /* Every wrong row as it was written, below its sheet's titles and headings, and with its causes.

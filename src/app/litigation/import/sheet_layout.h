@@ -1,11 +1,14 @@
 /* Private to the reader: where a sheet's columns stand, and what each is used for. */
 #pragma once
 #include "app/evidence/batch_reading.h"
-#include "app/litigation/import/import_file.h"
+#include "app/litigation/import/import_sheet.h"
 #include "intake/sample_file_reader.h"
 #include "intake/workbook_sheets.h"
 
-enum { SHOWN_VALUES = 3, SAMPLED_ROWS = 100 };
+enum { SHOWN_VALUES = 3, SAMPLED_ROWS = 100, WAN_POWER = 4, FEN_POWER = -2 };
+/* The heading of the causes in a file of refused rows. The reader leaves this column out. */
+#define SHEET_CAUSES_HEADING "未导入原因"
+
 /* In place of the index of a kind's column. */
 enum { KEPT_AS_TEXT = CATALOG_FIELDS_MAX, LEFT_OUT, UNDECIDED };
 
@@ -87,15 +90,9 @@ struct file_reading {
     unsigned serial;      /* the last one given */
 };
 
-/* Reads the headings and first rows of s->layout->text. A sheet without a row gets no columns. */
-enum gz_err sheet_layout_read_head(struct import_sheet *s, struct buf *why);
-/* Builds the mapping from the columns' uses, and settles their units. */
-enum gz_err sheet_layout_map(struct import_sheet *s);
-/* Once the whole sheet is there: looks for a unit below it, and asks for confirmations. */
-enum gz_err sheet_layout_check_units(struct import_sheet *s);
-/* Describes the columns of a text that a mapping file opened, and adds the sheet's own total. */
-enum gz_err sheet_layout_follow_mapping(struct import_sheet *s);
-bool        sheet_layout_has_heading(const struct sheet_layout *l, const char *heading);
+bool sheet_layout_has_heading(const struct sheet_layout *l, const char *heading);
+/* Whether a sheet of the kind usually has the column. */
+bool sheet_assignment_expects(const struct sheet_column *column);
 /* The fields are named by their keys for the guesser, and else by their headings. */
 enum field_naming { NAMED_BY_KEY, NAMED_BY_HEADING };
 struct kind      sheet_layout_fields(struct memory_pool *pool, const struct sheet_kind *k,

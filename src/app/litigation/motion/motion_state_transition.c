@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/litigation/correction/suit_changes_since_draft.h"
+#include "app/litigation/filing/waiting_filing.h"
 #include "app/litigation/history/acts/loan_sources.h"
 #include "app/litigation/history/build/loan_history.h"
 #include "base/beijing.h"

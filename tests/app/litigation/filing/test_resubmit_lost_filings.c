@@ -1,6 +1,7 @@
 /* A docket only grows: which entries does a court have no more, and what goes back to it? */
 #include "app/litigation/filing/resubmit_filings_lost_by_court.h"
 
+#include "app/litigation/filing/update_filing_state.h"
 #include "host/json_ref.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/kept_status.h"
