@@ -1,12 +1,11 @@
 /* A preloaded library that shifts the wall clock of a script and of all that it starts.
- * with_clock.py sets GUZHENG_TEST_SHIFT to the shift and the real time of the start, in seconds.
+ * with_clock.py sets GUZHENG_TEST_SHIFT to the shift and the real time of the start, in seconds,
+ * and the file of skipping_clock.c.
  *
  * libfaketime cannot do this job: under it Python cannot sleep, Node does not start, and our
  * program sees real file times. It may follow this library in LD_PRELOAD, and the shifts add up. */
 #undef _FILE_OFFSET_BITS /* Both stat and stat64 are defined here. */
-#include <dlfcn.h>
 #include <fcntl.h>
-#include <pthread.h>
 #include <semaphore.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -15,18 +14,7 @@
 #include <time.h>
 #include <unistd.h>
 
-/* Defines the replacement of a function, which calls the replaced one as NEXT(name). */
-#define REPLACE(type, name, ...)                                                                   \
-    type shifted_##name(__VA_ARGS__) __asm__(#name);                                               \
-    type shifted_##name(__VA_ARGS__)
-#define NEXT(name)                                                                                 \
-    ({                                                                                             \
-        static void *_Atomic next;                                                                 \
-        if (next == NULL) next = dlsym(RTLD_NEXT, #name);                                          \
-        (typeof(&(name)))next;                                                                     \
-    })
-
-enum { UPTIME_MAX_S = 1000 * 1000 * 1000 };
+#include "clock.h"
 
 static time_t shift_s, started_s;
 static int (*next_clock_gettime)(clockid_t, struct timespec *);
@@ -37,7 +25,8 @@ __attribute__((constructor)) static void read_shift(void)
     next_clock_gettime = NEXT(clock_gettime);
     if (text == NULL) return;
     shift_s = strtol(text, &text, 10);
-    started_s = strtol(text, NULL, 10);
+    started_s = strtol(text, &text, 10);
+    if (*text == ' ') skipping_clock_open(text + 1);
 }
 
 /* An allocator may read the clock before the constructor has run, when dlsym is not safe. */
@@ -45,9 +34,10 @@ REPLACE(int, clock_gettime, clockid_t clock, struct timespec *t)
 {
     if (next_clock_gettime == NULL) return (int)syscall(SYS_clock_gettime, clock, t);
     const int failed = next_clock_gettime(clock, t);
-    if (!failed && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE))
-        t->tv_sec += shift_s;
-    return failed;
+    if (failed) return failed;
+    if (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE) t->tv_sec += shift_s;
+    *t = timespec_plus(*t, skipped_ns(clock));
+    return 0;
 }
 
 REPLACE(int, gettimeofday, struct timeval *t, struct timezone *zone)
@@ -67,25 +57,28 @@ REPLACE(time_t, time, time_t *out)
     return now.tv_sec;
 }
 
-/* The kernel waits by the real clock. A condition variable does not tell which clock it uses, but
- * the size of a deadline does. */
-static struct timespec real_deadline(struct timespec t)
+struct timespec real_wall_time(struct timespec shifted)
 {
-    if (t.tv_sec > UPTIME_MAX_S && t.tv_sec / 4 < UPTIME_MAX_S) t.tv_sec -= shift_s;
-    return t;
-}
-
-REPLACE(int, pthread_cond_timedwait, pthread_cond_t *c, pthread_mutex_t *lock,
-        const struct timespec *until)
-{
-    const struct timespec real = real_deadline(*until);
-    return NEXT(pthread_cond_timedwait)(c, lock, &real);
+    shifted.tv_sec -= shift_s;
+    return timespec_plus(shifted, -skipped_ns(CLOCK_REALTIME));
 }
 
 REPLACE(int, sem_timedwait, sem_t *semaphore, const struct timespec *until)
 {
-    const struct timespec real = real_deadline(*until);
+    const struct timespec real = real_wall_time(*until);
     return NEXT(sem_timedwait)(semaphore, &real);
+}
+
+/* A file keeps the time that the script's clock showed when it was written. */
+static struct timespec shifted_file_time(struct timespec real)
+{
+    return timespec_plus(real, shift_s * NS_PER_S + skipped_ns_at(real));
+}
+
+static struct timespec real_file_time(struct timespec shifted)
+{
+    if (shifted.tv_nsec == UTIME_NOW || shifted.tv_nsec == UTIME_OMIT) return shifted;
+    return timespec_plus(shifted, -shift_s * NS_PER_S - skipped_ns_at(real_wall_time(shifted)));
 }
 
 /* Only files that changed since the start have shifted times. The others keep theirs, so that the
@@ -94,9 +87,9 @@ REPLACE(int, fstatat, int folder, const char *path, struct stat *s, int flags)
 {
     const int failed = NEXT(fstatat)(folder, path, s, flags);
     if (failed || s->st_ctime < started_s) return failed;
-    s->st_atime += shift_s;
-    s->st_mtime += shift_s;
-    s->st_ctime += shift_s;
+    s->st_atim = shifted_file_time(s->st_atim);
+    s->st_mtim = shifted_file_time(s->st_mtim);
+    s->st_ctim = shifted_file_time(s->st_ctim);
     return 0;
 }
 
@@ -145,8 +138,7 @@ REPLACE(int, __fxstat64, int, int fd, struct stat *s)
 REPLACE(int, utimensat, int folder, const char *path, const struct timespec *times, int flags)
 {
     if (times == NULL) return (int)syscall(SYS_utimensat, folder, path, NULL, flags);
-    const struct timespec real[] = {{times[0].tv_sec - shift_s, times[0].tv_nsec},
-                                    {times[1].tv_sec - shift_s, times[1].tv_nsec}};
+    const struct timespec real[] = {real_file_time(times[0]), real_file_time(times[1])};
     return (int)syscall(SYS_utimensat, folder, path, real, flags);
 }
 

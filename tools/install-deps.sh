@@ -33,7 +33,7 @@ run="make:make libc6-dev:stdio.h dpkg-dev ninja-build:ninja pkgconf:pkg-config
 browser="chromium:/usr/bin/chromium chromium-driver:/usr/bin/chromedriver
          chromium-headless-shell:/usr/bin/chromium-headless-shell"
 first="curl:curl qpdf:qpdf zbar-tools:zbarimg softhsm2:softhsm2-util gnupg:gpg gpgv:gpgv
-       valgrind:valgrind nginx-light:nginx iproute2:ip time:/usr/bin/time"
+       valgrind:valgrind nginx-light:nginx iproute2:ip"
 test="$first openssh-client nftables debootstrap vde-switch vde-wirefilter
       clang-format-22 clang-tidy-22 shellcheck ccache postgresql
       fonts-arphic-ukai fonts-arphic-uming fonts-wqy-zenhei fonts-ocr-b

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Builds the test programs and runs tests: `run_tests.py BUILD WHAT…`.
 
-Each WHAT is a suite of tests/meson.build or the name of a test, such as e2e/filing. The run ends
-with its times, its slowest tests, why tests were skipped, the checks that failed, and
+Each WHAT is a suite of tests/meson.build or the name of a test, such as e2e/filing. The suite
+`slice` is the part of `occasional` that .ci/slice names. The run ends with its times,
+its slowest tests, why tests were skipped, the checks that failed, and
 "N passed, N failed, N skipped".
 GUZHENG_SOAK=1 lengthens the tests, for instance to 200 rounds of kill -9 in place of 10.
 """
@@ -13,6 +14,7 @@ import shutil
 import subprocess
 import sys
 import time
+import zlib
 from collections import Counter
 from dataclasses import dataclass
 from itertools import takewhile
@@ -29,8 +31,9 @@ OUTCOMES = {"OK": "passed", "EXPECTEDFAIL": "passed", "SKIP": "skipped", "IGNORE
 # As our scripts, cmocka, Vitest and Node print a check that has failed, and one that has passed.
 FAILED = re.compile(r"FAIL|\[  FAILED|\[  ERROR|×|✘|✖")
 PASSED = re.compile(r"ok |\[ RUN|\[ +OK|✓|✔")
-TIMER = "/usr/bin/time --quiet --format=processor=%U+%S"
-PROCESSOR = re.compile(r"processor=([\d.]+)\+([\d.]+)\s*$")
+TIMER = "tests/processor_time"
+PROCESSOR = re.compile(r"processor=([\d.]+)\s*$")
+NEXT_SLICE = Path(__file__).resolve().parents[1] / ".ci/slice"
 
 
 @dataclass
@@ -52,6 +55,12 @@ def read_plan(build: Path, part: str) -> list[dict[str, Any]]:
     return plan
 
 
+def is_in_next_slice(name: str) -> bool:
+    """The file says "3 of 8". A script keeps its slice when others are added."""
+    number, count = map(int, NEXT_SLICE.read_text("ascii").split(" of "))
+    return zlib.crc32(name.encode()) % count + 1 == number
+
+
 def choose_tests(build: Path, wanted: set[str]) -> tuple[list[str], list[str]]:
     """The names of the wanted tests: those that run side by side, and those that run alone."""
     together: list[str] = []
@@ -59,6 +68,8 @@ def choose_tests(build: Path, wanted: set[str]) -> tuple[list[str], list[str]]:
     unknown = set(wanted)
     for test in read_plan(build, "tests"):
         labels = {test["name"], *(suite.partition(":")[2] for suite in test["suite"])}
+        if "occasional" in labels and is_in_next_slice(test["name"]):
+            labels.add("slice")
         unknown -= labels
         if not labels & wanted:
             continue
@@ -94,9 +105,10 @@ def keep_files_in_memory() -> None:
 def run_tests(build: Path, names: list[str], at_a_time: int) -> bool:
     longer = SOAK_TIMES_LONGER if os.environ.get("GUZHENG_SOAK") else 1
     return not names or subprocess.call(
-        ["meson", "test", "-C", str(build), "--no-rebuild", "--print-errorlogs", "--wrapper", TIMER,
-         f"--logbase=testlog-{at_a_time}", f"--num-processes={at_a_time}",
-         f"--timeout-multiplier={longer}", *names], stdin=subprocess.DEVNULL) == 0
+        ["meson", "test", "-C", str(build), "--no-rebuild", "--print-errorlogs",
+         "--wrapper", (build / TIMER).resolve(), f"--logbase=testlog-{at_a_time}",
+         f"--num-processes={at_a_time}", f"--timeout-multiplier={longer}", *names],
+        stdin=subprocess.DEVNULL) == 0
 
 
 def read_result(line: str) -> Result:
@@ -104,7 +116,7 @@ def read_result(line: str) -> Result:
     output = test.get("stdout", "") + "\n" + test.get("stderr", "")
     used = PROCESSOR.search(output)
     return Result(test["name"].rpartition(":")[2], test["result"], test["duration"],
-                  float(used[1]) + float(used[2]) if used else 0, PROCESSOR.sub("", output))
+                  float(used[1]) if used else 0, PROCESSOR.sub("", output))
 
 
 def reasons_of_failure(following: list[str]) -> list[str]:
@@ -155,7 +167,7 @@ def main() -> int:
     if subprocess.call([*ninja, "build.ninja"]) != 0:
         return 1
     together, alone = choose_tests(build, set(sys.argv[2:]))
-    if subprocess.call([*ninja, *targets_of_tests(build, {*together, *alone})]) != 0:
+    if subprocess.call([*ninja, TIMER, *targets_of_tests(build, {*together, *alone})]) != 0:
         return 1
     built, logs = time.monotonic(), build / "meson-logs"
     for old in logs.glob("testlog*"):

@@ -3,8 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "host/host.h"
-
 static void job_free(struct job **job)
 {
     if (*job == NULL) return;
@@ -61,11 +59,6 @@ void job_wake(struct job *job)
     if (job == NULL) return;
     worker_wake(job->worker);
     if (job->kind->wake != NULL) job->kind->wake(job);
-}
-
-bool job_is_due(int64_t at_ms)
-{
-    return clock_monotonic_ms() >= at_ms;
 }
 
 void job_interrupt(struct job *job)

@@ -54,10 +54,6 @@ void job_wake(struct job *job);
 void job_interrupt(struct job *job);
 void job_close(struct job **job); /* Stops the job, waits for its thread and frees it. */
 
-/* Returns whether the monotonic clock has reached the time of a job's periodic step. A test that
- * waits for the jobs makes such steps due at once (tests/job_hooks.c). */
-bool job_is_due(int64_t at_ms);
-
 /* Starts a thread that calls the function `round` repeatedly, but pauses during a database outage.
  * A call that ran into an outage is repeated as soon as the outage ends. */
 static inline enum gz_err job_start(int64_t (*round)(void *ctx), void *ctx, struct worker **out)

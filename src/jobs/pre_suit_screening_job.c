@@ -46,7 +46,7 @@ static enum gz_err rebuild_cached_suit_summaries_if_due(
     const struct loan_screening_run_result *screened, size_t *suits_left)
 {
     struct list_summary_rebuild_result r = {0};
-    if (!s->needs_sweep && !job_is_due(s->next_sweep_ms)) return GZ_OK;
+    if (!s->needs_sweep && clock_monotonic_ms() < s->next_sweep_ms) return GZ_OK;
     TRY(list_summaries_rebuild_for_stale_suits(l, SWEEP_SUITS, &r));
     s->next_sweep_ms = clock_monotonic_ms() + SWEEP_MS;
     s->needs_sweep = r.remaining_n > 0 && (s->needs_sweep || screened->loans_due_n == 0);
@@ -57,7 +57,7 @@ static enum gz_err rebuild_cached_suit_summaries_if_due(
 static enum gz_err refresh_settlement_offers_if_due(struct litigation_context       *l,
                                                     struct pre_suit_screening_state *s)
 {
-    if (!job_is_due(s->next_settlement_check_ms)) return GZ_OK;
+    if (clock_monotonic_ms() < s->next_settlement_check_ms) return GZ_OK;
     s->next_settlement_check_ms = clock_monotonic_ms() + SETTLEMENTS_MS;
     return settlement_refresh_open_offers(l);
 }
@@ -69,7 +69,8 @@ static bool record_due_tallies(const struct litigation_context *l,
                                struct pre_suit_screening_state *s)
 {
     struct loan_tally_result r;
-    if (!job_is_due(s->next_tally_check_ms) || !loan_tally_is_allowed(l->bank)) return false;
+    if (clock_monotonic_ms() < s->next_tally_check_ms || !loan_tally_is_allowed(l->bank))
+        return false;
     const enum gz_err e = loan_tally_record_due(l->bank, l->db, &r);
     if (e == GZ_OK) {
         alarm_clear(ALARM_SCREENING_FAILED, "tallies");

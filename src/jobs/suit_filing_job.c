@@ -27,7 +27,7 @@ static enum gz_err send_filings_and_poll_court(const struct filing_job_options *
 {
     TRY(filings_send(&f->sender));
     const unsigned asked = f->polls_requested;
-    const bool     is_due = job_is_due(f->next_poll_ms) || asked != f->polls_finished;
+    const bool     is_due = clock_monotonic_ms() >= f->next_poll_ms || asked != f->polls_finished;
     if (!is_due || filing_sender_is_paused(&f->sender)) return GZ_OK;
     TRY(court_rules_fetch_if_stale(&f->sender, 1));
     TRY(filings_poll_court_statuses(&f->sender, asked != f->polls_finished));

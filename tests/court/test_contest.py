@@ -63,14 +63,11 @@ class Case:
         self.claim = bank.ask("yu", "show", self.reference)[1]["suit"]["claim"]
         assert bank.ask("feng", "approve", self.reference, "--confirm")[0] == 0
         until(lambda: bank.ask("yu", "file", self.reference)[0] == 0)
-        self.court = until(lambda: filing_status(self.filer, self.reference).get("court"))
+        self.court = filing_status(self.filer, self.reference)["court"]
 
     def register(self, clerk, judge):
         self.desk.act(clerk, "accept", self.reference)
-        until(lambda: filing_status(self.filer, self.reference).get("case_number"))
         self.call("clerk", "docket", {"code": "assigned", "judge": judge})
-        # The bank delivers the loan's records after the filing, and the proposals rest on them.
-        until(lambda: self.get("contest")["records"]["result"] == "whole")
         self.borrower, self.guarantor = (p["place"] for p in self.get("defendants")["parties"])
 
     def with_instalments(self):

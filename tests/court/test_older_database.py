@@ -8,6 +8,7 @@ import time
 from support.consortium import Checks
 from support.court.court_client import PDF, SLOTS, CourtPlatform, build_filing, filing_document, sm3
 from support.court.court_commands import CourtCommands
+from support.waiting import settle
 
 check = Checks()
 LATER, RULING = PDF + b"% filed later\n", PDF + b"% ruling\n"
@@ -72,7 +73,7 @@ def main():
         for path in (unknown, known):
             os.utime(path, (long_ago, long_ago))
         chain.start_platform()
-        chain.wait_for_jobs()
+        settle()
         check("what nobody has known for a month goes, and nothing else",
               known.exists() and not unknown.exists())
         check("it stops when asked", set(chain.stop_all()) == {0})

@@ -6,6 +6,7 @@ import zipfile
 from urllib.parse import unquote
 
 from support.suits.settlements import pdf_text
+from support.waiting import settle
 
 SECRET = "内部意见KEEPOUT7"
 LONG = f"2023年上门两次\n{SECRET}？？ <b>已搬家</b>；" + "再联系，" * 100
@@ -60,7 +61,7 @@ def check_secrecy(check, life, lived):
 
 
 def rate(life, until="2026-06-01"):
-    life.chain.wait_for_jobs()
+    settle()
     report = life.reviewer.ask(f"reports/recoveries?from=2024-01-01&to={until}")
     total = report["total"]
     return [float(total.get(name, 0)) for name in ("rate_cash", "rate_base", "all_cash")] + [
@@ -114,7 +115,7 @@ def check_write_off(check, life, imported, bare):
                                 {**act["with"], **values, "act": act.get("event", act["key"])})
 
     def written_off_cash():
-        life.chain.wait_for_jobs()
+        settle()
         return life.reviewer.ask("reports/recoveries")["total"].get("written_off_cash")
 
     check("money after the write-off is told apart", written_off_cash() == "3000.00")

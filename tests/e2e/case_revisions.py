@@ -8,6 +8,7 @@ import openpyxl
 from support.bank.sheet_import import SheetImport
 from support.court.judgment_files import prefilled_values
 from support.loans.scripted_loan import StaffClient
+from support.waiting import settle
 
 from check_digits import id_number
 from old_cases import as_csv
@@ -46,7 +47,7 @@ class Desk:
         assert item["verdict"] in ("new", "changed"), item
         done = upload.carry_out(self.life.reviewer)
         assert (done["state"], done["imported"]) == ("done", 1), done
-        self.life.chain.wait_for_jobs()
+        settle()
         again = self.upload(row).preview()
         self.check("the same file has nothing more to write", not again["can_go_ahead"]
                    and changes(again["items"][0]) == [] and not again["counts"]["wrong"], again)
@@ -95,7 +96,7 @@ def check_wrong_principal(desk):
 
 def check_balances(desk, suit, row):
     def cash():
-        desk.life.chain.wait_for_jobs()
+        settle()
         return desk.life.reviewer.ask("reports/recoveries")["total"].get("cash")
 
     desk.officer.ask(f"suits/{suit}/judged", {"act": "transfer", "on": "2026-05-25",

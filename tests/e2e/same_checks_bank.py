@@ -3,6 +3,7 @@ import json
 
 from same_checks_world import Row
 from support.court.court_client import PDF
+from support.waiting import settle
 
 NO_PDF = b"no PDF"
 
@@ -27,16 +28,16 @@ def drafting(w, suit):
                 ("--answers", w.file("answers.json", json.dumps(answers).encode())),
                 f"不起诉{guarantor['name']}须写明理由", "--answers")
     assert w.desk.ask("yu", "draft", contract)[0] == 0
-    w.chain.wait_for_jobs()
+    settle()
     yield review("approve", "another version than the current one", 1)
     yield review("return", "no reason", 2)
     yield review("drop", "no reason", 2)
     assert w.desk.ask("feng", "return", reference, "--reason", "请核对利息")[0] == 0
-    w.chain.wait_for_jobs()
+    settle()
     yield draft("the reviewer gets no answer", {"act": "draft"}, (), "尚有 1 项未答复", "--reply")
     status, said = w.desk.ask("yu", "draft", contract, "--reply", "已核对，利息无误")
     assert status == 0 and "利息无误" in str(reviewer.ask(f"reviews/{reference}")), said
-    w.chain.wait_for_jobs()
+    settle()
 
 
 def filing(w, reference):
@@ -98,7 +99,7 @@ def batch_files(w):
                               "application/octet-stream")
         [batch] = operator.ask("intake/batches", {
             "upload": folder, "batches": [{"number": 1, "name": name}]})["batches"]
-        w.chain.wait_for_jobs()
+        settle()
         return 400, {"detail": json.dumps(operator.ask(f"intake/batches/{batch}"),
                                           ensure_ascii=False)}
 

@@ -6,7 +6,7 @@ from same_checks_world import Row
 from support.court.court_services import filing_statuses
 from support.court.judgment_files import make_court_pdf
 from support.suits.served_suit import BANK
-from support.waiting import until
+from support.waiting import settle, until
 
 NO_PDF = b"no PDF"
 WEDNESDAY, SUNDAY = 2, 6
@@ -31,7 +31,7 @@ def find_day(w, ahead, weekday):
 def docket(w):
     def enter(*step, **members):
         w.add_docket_entry(*step, **members)
-        w.chain.wait_for_jobs()
+        settle()
 
     yield docket_row(w, "a judge without an account", {"code": "assigned", "judge": "查无此人"},
                      "--confirm")
@@ -87,7 +87,7 @@ def received_suit(w):
     court = until(lambda: filing_statuses(w.desk).get(suit),
                   lambda status: status and "records" in status)["court"]
     clerk, judge = (w.add_court_staff(role, court, role) for role in ("clerk", "judge"))
-    w.chain.wait_for_jobs()
+    settle()
     yield act(w, clerk, "accept", suit, "an outdated version", {"version": 1}, ("--version", 1))
     yield act(w, clerk, "supplement", suit, "an unknown reason", {"reasons": ["moon"]},
               ("--reason", "moon"))

@@ -1,6 +1,7 @@
 """The rows of test_same_checks.py for the import of a sheet of cases."""
 from same_checks_world import Row
 from support.bank.sheet_import import ROUTE, SheetImport, import_sheet, review
+from support.waiting import settle
 
 from old_cases import as_csv
 
@@ -42,7 +43,7 @@ def submitting(w):
     yield row("no contract number", as_csv([["借款人", "案号", "执行案号"], ["石青禾", "", ""]]),
               "缺少合同编号")
     import_sheet(officer, w["reviewer"], make_sheet(w))
-    w.chain.wait_for_jobs()
+    settle()
     zeros = dict.fromkeys(("本金", "利息", "罚息复利", "本息合计"), "0")
     yield row("a zero has no meaning", make_sheet(w, days_ago=1, **zeros), "余额为零的原因未选择",
               "--zero")

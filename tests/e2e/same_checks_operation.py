@@ -7,6 +7,7 @@ from support.loans.scripted_loan import PASSWORD
 from support.named_accounts import PASSWORD as NAMED_PASSWORD
 from support.named_accounts import NamedAccounts
 from support.page_client import PageClient
+from support.waiting import settle
 
 # For each command: its list, how a case begins, and the acts of each role.
 PROCEDURES = {
@@ -29,7 +30,7 @@ def procedures(w):
         yield Row(path, "no answers", w.post(w[opener], path, {"act": first}),
                   w.command(w[opener], command, first))
         number = w[opener].ask(path, {"act": first, **answers})["number"]
-        w.chain.wait_for_jobs()
+        settle()
         for role, act in ((who, one) for who, own in acts.items() for one in own.split()):
             is_of_fund = act in ("fill", "release")
             yield Row(f"{path}:{act}", "no answers",
@@ -72,7 +73,7 @@ def named_accounts(w):
     house, socket = NamedAccounts(w.desk.config), ("--socket", w.chain.socket)
     house.sign_in_administrators(w.courts.pages_port)
     os.environ["GUZHENG_SESSION"] = str(w.chain.folder / "session")
-    w.chain.wait_for_jobs()
+    settle()
     stranger = {"user": "nobody", "password": NAMED_PASSWORD, "code": "000000"}
     yield Row("session", "no such user",
               lambda: PageClient(w.courts.pages_port).call("POST", "session", stranger),

@@ -12,7 +12,7 @@ from support.court.docket_form import enter_step, send_step
 from support.court.judgment_files import make_court_pdf
 from support.suits.operative_forms import JudgeForm, OfficerForm, adopt_court_part
 from support.suits.served_suit import BANK, ServedSuit
-from support.waiting import until
+from support.waiting import settle, until
 
 check = Checks()
 SECOND, RETRIAL = "（2026）鲁99民终7号", "（2026）鲁9902民初900号"
@@ -42,7 +42,7 @@ class Suit(ServedSuit):
         self.above = self.add_court_staff("judge", "鲁99")
 
     def facts(self):
-        self.chain.wait_for_jobs()
+        settle()
         case, party = self.judge.ask(self.case), self.defendant_page()
         judged, [phone] = self.officer.ask(f"{self.route}/judged"), self.phone.ask("home")["suits"]
         standing, days = phone["standing"], self.officer.ask(f"{self.route}/days")
@@ -107,7 +107,7 @@ class Suit(ServedSuit):
         """The judge confirms the operative part, and the officer accepts it. Returns the sums."""
         JudgeForm(by or self.judge, self.case).submit(
             {f"liable.{self.other}": "还款", f"liable.{self.him}": "连带责任", **typed})
-        self.chain.wait_for_jobs()
+        settle()
         adopt_court_part(self.officer, self.reference)
         return dict.fromkeys(NO_SUMS, self.judge.ask(self.case)["operative"]["confirmed"]["total"])
 
@@ -157,7 +157,7 @@ class Suit(ServedSuit):
 
     @contextmanager
     def by_hand(self, result):
-        self.chain.wait_for_jobs()
+        settle()
         said = [self.enter_at_bank("appeal_decided", result=result, case_no=SECOND),
                 *(self.enter_at_bank("final_served", party=party)
                   for party in ("bank", self.name, self.defendant_details(self.other)["name"]))]
@@ -228,7 +228,7 @@ def check_correction(s, struck):
     s.expect("a reported ruling is known by its paper", party_sum=None, bank_sum=None,
              party_fee=True)
     s.strike_docket_entry("correcting_ruling")
-    s.chain.wait_for_jobs()
+    settle()
     check_ruling_by_hand(s, ruling, first_sums)
     s.add_docket_entry("decision", ruling, result="ruling")
     s.expect("a correcting ruling stops the sum, and keeps the last days and the fee",
@@ -281,7 +281,7 @@ def check_results(s, sums):
             with way(result) as sides:
                 s.expect(f"{result}, {way.__name__}", sides, **right)
     with s.by_form("suit_withdrawn"):
-        s.chain.wait_for_jobs()
+        settle()
         check("a judgment that was set aside takes no effect, and the bank cannot sue again",
               s.try_add_docket_entry(s.judge, "effective", on=s.today, text="已送达")[0] == 409
               and "不能再起诉" in str(s.officer.ask(f"{s.route}/timeline"))
@@ -414,7 +414,7 @@ def check_retrial(s):
         return s.try_add_docket_entry(s.clerk, "accepted", result=result, case_number=number)[0]
 
     def numbers():
-        s.chain.wait_for_jobs()
+        settle()
         return {s.judge.ask(s.case)["case_number"], s.visitor.get("suit")[1]["case_number"],
                 s.phone.ask(s.route)["case_number"]}
 

@@ -16,7 +16,7 @@ from support.court.judgment_files import make_court_pdf
 from support.page_client import PageClient
 from support.suits import motions
 from support.suits.motions import BankStaffClient
-from support.waiting import until
+from support.waiting import settle, until
 from support.year.simulation import append_lines
 
 PASSWORD = PASSWORDS["yu"]
@@ -198,7 +198,7 @@ def main():
         yu, feng = (BankStaffClient(courts.pages_port, name, PASSWORDS[name])
                     for name in ("yu", "feng"))
         desk.ask("yu", "draft", "--all")
-        chain.wait_for_jobs()
+        settle()
         suits, returned = review(feng, bank, check)
         assert not yu.must_send("filings/site", {"references": suits})["refused"]
         check("a batch filing names each suit", bank.objects(name="提交法院") == sorted(suits))

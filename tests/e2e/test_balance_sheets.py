@@ -9,6 +9,7 @@ from support.bank.monthly_bank import BORROWER, CASES, LOANS, MonthlyBank, case_
 from support.bank.sheet_import import SheetImport
 from support.consortium import Checks, Consortium
 from support.evidence_client import Api
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 from old_cases import as_csv
@@ -42,7 +43,7 @@ class Bank(MonthlyBank):
         assert {item["verdict"] for item in items.values()} <= {"new", "changed"}, items
         done = one.carry_out(self.reviewer)
         assert done["imported"] == len(items), done
-        self.chain.wait_for_jobs()
+        settle()
         return items
 
     def refusal(self, *rows, kind=None):
@@ -91,7 +92,7 @@ def set_up(bank):
             "event_number": kind, "source": "demo", "kind": kind, "matter": "TS-1",
             "fields": fields | terms, "files": [paper]})
         assert status < 300, answer
-    bank.chain.wait_for_jobs()
+    settle()
 
 
 def check_one_sheet_for_all(bank):
@@ -129,7 +130,7 @@ def check_one_sheet_for_all(bank):
               short("HT-5", day, 借据号="B5", 本金余额="90000", 案号=""),
               short("AJ-9", day, DEFENDANT, 借据号="", 案号="(2025)鲁9902民初9号")]
     bank.send(ledger)[0].carry_out(bank.reviewer)
-    bank.chain.wait_for_jobs()
+    settle()
     check("in a ledger, only the row with a case number makes a suit",
           bank.sued() == sued | {"AJ-9"}
           and (bank.balances("HT-2"), bank.balances("HT-5")) == (2, 4), bank.sued())
@@ -221,7 +222,7 @@ def check_command(bank):
     said = run_with_stdin(PASSWORDS["feng"], "case-import", "approve", number, "--user", "feng",
                           "--socket", bank.chain.socket)
     assert said.returncode == 0, said
-    bank.chain.wait_for_jobs()
+    settle()
     check("its answer makes a suit of that contract alone",
           bank.sued() == sued | {"NEW-3"} and bank.balances("HT-1") == 5, bank.sued())
 

@@ -9,7 +9,7 @@ from support.consortium import COURTS, Checks, Consortium, run
 from support.destruction import LATER_S, Office, order, records_by_matter
 from support.inbox import back_up_and_check, cleanup_rounds, configure, counts, drop, wait_empty
 from support.recovery.backups import make_backup_key
-from support.waiting import until
+from support.waiting import settle, until
 
 LATER_DAYS = LATER_S // (24 * 3600) + 232
 check = Checks()
@@ -92,7 +92,7 @@ def main():
               and counts(done / "contract_conflict.txt.result.csv")["conflicts"] == 1, taken)
         add_strangers(inbox, done, done / contracts.name, min(originals))
         everything = files(inbox, done)
-        chain.wait_for_jobs()
+        settle()
         back_up_and_check(chain.socket, chain.folder / "backups")
 
         (office.bank / "batch-cleanup-since").write_text("1")
@@ -140,7 +140,7 @@ def main():
 
         restart(chain, LATER_DAYS)
         check("that one stays until its new record is in a checked backup", files(inbox) >= in_use)
-        chain.wait_for_jobs()
+        settle()
         back_up_and_check(chain.socket, chain.folder / "backups")
         restart(chain, LATER_DAYS)
         check("and then goes", not files(inbox) & in_use)

@@ -17,7 +17,7 @@ from support.suits import motions
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.operative_forms import OfficerForm
 from support.suits.settlements import pdf_text
-from support.waiting import is_listening, until
+from support.waiting import is_listening, settle, until
 from support.year.simulation import set_simulated_date
 
 from old_loans import NUMBERS, address, old_loans, scan, scans
@@ -118,7 +118,7 @@ class Loan:
                      if act["name"] == "重新起草"), None)
 
     def has_task_of_change(self):
-        self.bank.chain.wait_for_jobs()
+        settle()
         return "起草变更诉讼请求申请书" in str(self.page().get("now"))
 
 
@@ -285,7 +285,7 @@ def check_earlier_repayment(bank, loan):
             f"J-{loan.contract}", day(ago), "20000", act=act) | more)[1]
 
     def owed():
-        bank.chain.wait_for_jobs()
+        settle()
         return loan.page()["owed"]["total"]
 
     said = enter("preview", 19)
@@ -312,7 +312,7 @@ def check_earlier_repayment(bank, loan):
 
 def check_judged_debt(bank, loan):
     def owed():
-        bank.chain.wait_for_jobs()
+        settle()
         return loan.ask(route)["debt"]
 
     assert not loan.stops()

@@ -12,7 +12,7 @@ from support.court.judgment_files import make_court_pdf
 from support.suits import motions
 from support.suits.doubted_judgments import correct_judgment, enter_doubted_judgment
 from support.suits.motions import BankStaffClient
-from support.waiting import is_listening, until
+from support.waiting import is_listening, settle, until
 
 LIMIT = 200
 TODAY = str(date.today())
@@ -114,7 +114,7 @@ def check_rooms(bank, suit):
     def room_after(**values):
         status, said = bank.save(row, **{"on": "2026-12-20", "until": "2027-03-03"} | values)
         assert status == 200, said
-        bank.chain.wait_for_jobs()
+        settle()
         return [one.get("room") for one in bank.officer.must_send("hearings")["hearings"]
                 if one["suit"] == suit]
 

@@ -22,7 +22,7 @@ from support.loans.scripted_loan import PASSWORD, ScriptedLoan, StaffClient
 from support.suits.lived_suit import InstalmentLoan, Life
 from support.suits.motions import motion_api_path
 from support.suits.settlements import pdf_text
-from support.waiting import is_listening, until
+from support.waiting import is_listening, settle, until
 from support.year.simulation import set_simulated_date
 
 import case_memos
@@ -95,7 +95,7 @@ def approve(life, sheet):
 
 def finish(life):
     newest = until(lambda: life.officer.ask(ROUTE)["imports"][0], lambda n: n["state"] != "running")
-    life.chain.wait_for_jobs()
+    settle()
     return newest["state"], newest["imported"], newest["existing"]
 
 
@@ -224,7 +224,7 @@ def undated(staff):
 
 
 def lacking(life, suit):
-    life.chain.wait_for_jobs()
+    settle()
     return undated(life.officer).get(suit, [])
 
 
@@ -394,7 +394,7 @@ def check_ranges(life):
           "2026年5月22日及此前的加倍部分债务利息尚未核算" in text and "裁判文书已生效" in text
           and "履行期限已届满" in text, text)
     pay(life, undecided, "1000")
-    life.chain.wait_for_jobs()
+    settle()
     listed = next(one for one in life.officer.ask("suits")["suits"]
                   if quote(one["reference"]) == undecided)
     page = life.officer.ask(f"suits/{undecided}/judged")
@@ -461,7 +461,7 @@ def import_twin(life, lived):
     life.officer.ask(f"suits/{lived}/days", progress_entry({
         "event": "preserved", "on": "2026-04-01", "suit": lived,
         "thing": "工资账户", "kind": "存款", "until": "2027-03-31"}), "proof/1")
-    life.chain.wait_for_jobs()
+    settle()
     loan, debt = life.loan.loan, life.debt(lived)
     owed = debt["owed"]
     listed = next(one["suit"] for one in life.officer.ask("enforcement")["rows"]
@@ -565,7 +565,7 @@ def check_crash(life):
 
 
 def untouched(life):
-    life.chain.wait_for_jobs()
+    settle()
     cash = life.reviewer.ask("reports/recoveries?from=2024-01-01")["total"]
     figures = [cash.get(name) for name in ("cash", "all_cash", "all_principal", "unsued_cash")]
     return figures, len(life.phone.ask("home")["loans"]), [

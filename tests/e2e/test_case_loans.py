@@ -14,7 +14,7 @@ from support.suits.lived_suit import InstalmentLoan, Life
 from support.suits.motions import motion_api_path
 from support.suits.operative_forms import OfficerForm, answer_deduction
 from support.suits.settlements import pdf_text
-from support.waiting import is_listening, until
+from support.waiting import is_listening, settle, until
 from support.year.simulation import set_simulated_date
 
 from loan_life import pay
@@ -59,7 +59,7 @@ def same_numbers(life, rows):
 
 def import_rows(life, *rows):
     suits = import_sheet(life.officer, life.reviewer, as_sheet(rows))
-    life.chain.wait_for_jobs()
+    settle()
     return [quote(suit) for suit in suits]
 
 
@@ -78,13 +78,13 @@ def transfer(life, suit, amount, **fields):
 
 
 def cash(life):
-    life.chain.wait_for_jobs()
+    settle()
     total = life.reviewer.ask("reports/recoveries?from=2026-03-01")["total"]
     return Decimal(total.get("all_cash") or 0)
 
 
 def listed_debts(life, *suits):
-    life.chain.wait_for_jobs()
+    settle()
     rows = {one["suit"]["reference"]: one for one in life.officer.ask("enforcement")["rows"]}
     return [rows[unquote(suit)]["enforcement"]["owed"]["total"] for suit in suits]
 
@@ -98,7 +98,7 @@ def forget_index(life):
     until(lambda: is_listening(life.world.port))
     for one in (life.officer, life.reviewer):
         one.sign_in()
-    life.chain.wait_for_jobs()
+    settle()
 
 
 def check_example(life):
@@ -254,10 +254,10 @@ def check_phone(life):
         "principal": "900000", "counted_until": "2026-03-11", "runs": "不再计息", "days": "1",
         "day_base": "360", **dict.fromkeys(("interest", "penalty", "compound", "costs", "fee"), "0")
     })
-    life.chain.wait_for_jobs()
+    settle()
     before = Decimal(life.on_phone()["pay"]["amount"])
     transfer(life, other, "4000", reason="先抵充本笔贷款")
-    life.chain.wait_for_jobs()
+    settle()
     check("the phone deducts money that was entered on the other loan",
           Decimal(life.on_phone()["pay"]["amount"]) == before - 3000, life.on_phone())
 
@@ -386,7 +386,7 @@ def check_claim_on_one_row(life):
         return life.reviewer.ask("reports?from=2022-01-01&to=2022-12-31")["total"].get("unrated", 0)
 
     def rate():
-        life.chain.wait_for_jobs()
+        settle()
         report = life.reviewer.ask("reports/recoveries")
         return Decimal(report["total"].get("rate_base", 0)), report["unrated"]
 
@@ -416,7 +416,7 @@ def answer_stop(life, suit):
 
 
 def open_cases(life):
-    life.chain.wait_for_jobs()
+    settle()
     return life.reviewer.ask("reports/recoveries")["total"]["open"]
 
 

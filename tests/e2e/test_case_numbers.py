@@ -18,7 +18,7 @@ from support.court.court_services import (
 from support.suits.defendant_phone_checks import (
     check_stale_court_data_shown, check_whole_case_on_phones, find_suit_with_guarantor)
 from support.suits.suit_progress import check_deadlines_of_all_stages
-from support.waiting import until
+from support.waiting import settle, until
 
 from route_access import RouteClients, check_route_access
 
@@ -78,7 +78,7 @@ def main():
         cases = courts.cases()
         check("the case system has each once", len(cases) == len(references) and
               {case["number"] for case in cases} == set(numbers.values()), (cases, numbers))
-        chain.wait_for_jobs()
+        settle()
         found = differences(desk, courts)
         check("both sides are equal", not found, found)
         check_deadlines_of_all_stages(desk, courts, followed, check)

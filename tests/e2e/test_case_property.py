@@ -13,6 +13,7 @@ from support.court.judgment_files import prefilled_values
 from support.loans.scripted_loan import StaffClient
 from support.suits import motions
 from support.suits.settlements import pdf_text
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 from old_loans import scan
@@ -47,7 +48,7 @@ def thing(bank, suit, name):
 
 
 def listed(bank, query="", staff=None):
-    bank.chain.wait_for_jobs()
+    settle()
     return (staff or bank.officer).must_send(f"property?{query}")
 
 

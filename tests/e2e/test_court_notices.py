@@ -8,6 +8,7 @@ from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
 from support.bank.staff_forms import fee_item, progress_entry
 from support.consortium import Checks, Consortium
 from support.documents import court_notices as notices
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 check = Checks()
@@ -37,7 +38,7 @@ def refusal(bank, suit, event, **values):
 
 
 def fee_rows(bank, suit, name="due"):
-    bank.chain.wait_for_jobs()
+    settle()
     return [row for row in bank.officer.must_send("fees")[name] if row["suit"]["reference"] == suit]
 
 
@@ -55,7 +56,7 @@ def fields(bank, suit, event):
 
 
 def fee_tasks(bank, suit):
-    bank.chain.wait_for_jobs()
+    settle()
     rows = bank.officer.must_send("today?duties=all&rows=1000&open=all&loans=1000")["duties"]
     return [row for row in rows if row["code"] == "fee" and suit in str(row)]
 

@@ -17,7 +17,7 @@ from support.loans.scripted_loan import ScriptedLoan, StaffClient
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.imported_suits import ImportedSuits
 from support.suits.lived_suit import InstalmentLoan, Life
-from support.waiting import until
+from support.waiting import settle, until
 from support.year.simulation import append_lines, set_simulated_date
 
 from check_digits import id_number
@@ -163,7 +163,7 @@ def check_added_parties(life):
 def check_other_borrower(life):
     """The ledger's borrower is not the one whose records have the same contract number."""
     life.world.submit_nightly_batch([STRANGER], TODAY)
-    life.chain.wait_for_jobs()
+    settle()
     person = STRANGER.loan.party.person or STRANGER.loan.party
     sued, stranger = add_phone(life, number_of(SHARED)), add_phone(life, person.id_number)
     until(lambda: stranger.ask("consents")["loans"])

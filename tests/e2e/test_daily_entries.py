@@ -10,6 +10,7 @@ from support.bank.staff_forms import progress_entry, repayment
 from support.consortium import ROOT, Checks, Consortium
 from support.evidence_client import Api
 from support.suits.operative_forms import OfficerForm, answer_deduction
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 from documents import TEMPLATE_VERSION, TEMPLATES
@@ -117,7 +118,7 @@ def check_doubled_receipts(bank):
         "fields": {"contract_no": "AJ-64", "note_no": "AJ-64", "occurred_on": "2026-12-10",
                    "principal": "5000.00", "interest": "0.00", "penalty": "0.00"}})
     assert status < 300, answer
-    bank.chain.wait_for_jobs()
+    settle()
     said = receive(bank, reported, "法院划转", "5000", on="2026-12-12")
     check("the officer is told that a reported repayment counts as the same money",
           "按同一笔计算" in str(said) and owed(bank, reported) == "98000.00",
@@ -149,7 +150,7 @@ def check_receipts_under_contract(bank):
     sheet = SheetImport(bank.officer, {"贷款.xlsx": as_workbook({"贷款": [LOAN]})})
     sheet.preview()
     sheet.carry_out(bank.reviewer)
-    bank.chain.wait_for_jobs()
+    settle()
     loan = bank.officer.must_send("loans/find", {"text": "HT-1"})["loans"][0]["id"]
     bank.officer.must_send(f"suits/{loan}/days", progress_entry({
         "event": "filed", "on": "2026-11-02", "parties": "岑望舒"}),
@@ -201,7 +202,7 @@ def sue_on_history(bank, contract, repayment):
     sheet = SheetImport(bank.officer, {"贷款.xlsx": book}, {
         f"{contract}{paper}.pdf": scan(paper, contract) for paper in ("借款合同", "岑望舒身份证")})
     sheet.carry_out(bank.reviewer)
-    bank.chain.wait_for_jobs()
+    settle()
     [found] = bank.officer.must_send("loans/find", {"text": contract})["loans"]
     drafted = bank.officer.must_send(f"suits/{found['id']}/draft", {"decisions": {}})
     assert drafted["outcome"] == "drafted", drafted
@@ -220,7 +221,7 @@ def push_principal(bank, contract, number, on, amount):
         "fields": {"contract_no": contract, "note_no": f"J{contract}", "transaction_no": number,
                    "occurred_on": on, "principal": amount, "interest": "0.00", "penalty": "0.00"}})
     assert status < 300, answer
-    bank.chain.wait_for_jobs()
+    settle()
 
 
 def award(bank, suit, principal_cut=0):
@@ -256,7 +257,7 @@ def check_late_repayments(bank):
                    "value": "2026-12-31", "reason": "录入有误",
                    "occurred_at": "2026-12-31T00:00:00+08:00"}})
     assert status < 300, answer
-    bank.chain.wait_for_jobs()
+    settle()
     check("which is not deducted again if the books move it to a later day",
           owed(bank, cut) == "deduction_unstated", owed(bank, cut))
 

@@ -13,7 +13,7 @@ from support.consortium import ROOT, Checks, Consortium, is_cosigned
 from support.evidence_client import Api, contract
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.motions import BankStaffClient, draft, motion_api_path
-from support.waiting import until
+from support.waiting import settle, until
 from support.year.simulation import set_simulated_date
 
 from old_loans import NAMES, NUMBERS, as_workbook
@@ -57,7 +57,7 @@ def import_loan(bank, row):
     sheet = SheetImport(bank.officer, {"贷款.xlsx": as_workbook({"贷款": [row]})})
     sheet.preview()
     sheet.carry_out(bank.reviewer)
-    bank.chain.wait_for_jobs()
+    settle()
     return bank.officer.must_send("loans/find", {"text": row["合同编号"]})["loans"][0]["id"]
 
 
@@ -87,7 +87,7 @@ def push_loan(bank, number, name, last_day):
     push("loan.repayment_plan", note_no=number, plan_version="1", instalment="1",
          due_date=last_day, principal="100000.00", interest="3650.00",
          occurred_at=terms["occurred_at"])
-    bank.chain.wait_for_jobs()
+    settle()
     return bank.officer.must_send("loans/find", {"text": number})["loans"][0]["id"]
 
 
@@ -210,7 +210,7 @@ def payments(bank, suit):
 
 
 def cash(bank):
-    bank.chain.wait_for_jobs()
+    settle()
     report = bank.reviewer.must_send("reports/recoveries?from=2026-11-01&to=2026-11-23")
     return Decimal(report["total"].get("all_cash", 0))
 

@@ -4,6 +4,7 @@ import json
 import time
 
 from support.consortium import Checks, Consortium, rows, run
+from support.waiting import settle
 
 
 def find(chain, *options, command="find"):
@@ -38,7 +39,7 @@ def main():
         chain.submit(folder)
         contracts, drawdowns = table(folder, "contract"), table(folder, "drawdown")
         number = contracts[2]["合同编号"]
-        chain.wait_for_jobs()
+        settle()
         status, found = find(chain, "--contract", number)
         belongs = [r for kind in ("contract", "drawdown", "repayment")
                    for r in table(folder, kind) if r["合同编号"] == number]

@@ -8,6 +8,7 @@ from datetime import datetime
 
 from support.clock import WITH_FAKETIME
 from support.consortium import Checks, Consortium
+from support.waiting import settle
 
 START_S = datetime.fromisoformat(os.environ["GUZHENG_TEST_START"] + "+08:00").timestamp()
 HOUR_S, DAY_S = 3600, 86400
@@ -37,7 +38,7 @@ def main():
     with Consortium() as chain:
         chain.start_all()
         chain.submit(chain.batch(loans=1)[0], wait=False)
-        chain.wait_for_jobs()
+        settle()
         check_time("the courts' cosignatures", chain.status()["log"]["quorum_time"])
     check.finish()
 

@@ -17,7 +17,7 @@ from support.court.mock_court import CHINA
 from support.loans.claim_examples import (
     NAME, BankWithoutLoans, ExampleLoan, calculate_claims, load_loan_vectors, pdf,
     push_example_loans)
-from support.waiting import until
+from support.waiting import settle, until
 
 LOANS = int(sys.argv[1]) if len(sys.argv) > 1 else 2000 if os.environ.get("GUZHENG_SOAK") else 40
 PARTS = {"principal": "principal", "interest": "term_interest", "penalty": "penalty_interest",
@@ -45,7 +45,7 @@ class Portfolio(BankWithoutLoans):
         self.loans = [ExampleLoan(n, habits[n % len(habits)]["input"]["records"])
                       for n in range(LOANS)]
         self.push(*self.loans)
-        chain.wait_for_jobs()
+        settle()
 
     def push(self, *loans):
         push_example_loans(self.chain.api_port, list(loans))
@@ -166,7 +166,7 @@ def hand_in(desk, loan, moment, pool):
     return refusal
 
 
-def settle(desk):
+def arrived_filings(desk):
     """{reference: filing}, once none is on its way."""
     return until(desk.filings, lambda found: all(f["state"] in ("filed", "held")
                                                  for f in found.values()), seconds=120 + LOANS)
@@ -181,7 +181,7 @@ def check_arrivals(desk, check, by_moment):
     check("a repayment before the filing stops it, and the old figure is said", not passed, passed)
     stopped = [(x.no, refused[x]) for x in by_moment["never"] + by_moment["filed"] if refused[x]]
     check("the others go", not stopped, stopped[:3])
-    held = {reference for reference, f in settle(desk).items() if f["state"] == "held"}
+    held = {reference for reference, f in arrived_filings(desk).items() if f["state"] == "held"}
     again = [x for x in refused if (refused[x] or x.reference in held)
              and x not in by_moment["today"]]
     went = [desk.approve(loan)[0] < 300 and not desk.file(loan)
@@ -189,7 +189,7 @@ def check_arrivals(desk, check, by_moment):
     check("drafted anew they go too", len(went) > len(again) // 2 and all(went), (again, went))
     early = [row["outcome"] for _, row in desk.draft(by_moment["today"])]
     check("but not on the day of a repayment", set(early) == {"stopped"}, early)
-    settle(desk)
+    arrived_filings(desk)
 
 
 def check_papers(desk, check, drafted):

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from support.bank.importing_bank import LOANS, ImportingBank
 from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
+from support.waiting import settle
 
 from old_loans import NUMBERS, address, old_loans, scan, scans
 
@@ -44,7 +45,7 @@ def file_suit(bank, contract, serial):
 
 
 def listed(bank):
-    bank.chain.wait_for_jobs()
+    settle()
     return sorted(row.get("amount", "") for row in bank.officer.must_send("fees")["due"])
 
 
@@ -58,7 +59,7 @@ def check_offers(bank, joined, alone):
 
 
 def freeze_tasks(bank, *suits):
-    bank.chain.wait_for_jobs()
+    settle()
     items = [one for row in bank.officer.must_send("today?order=kind&open=all")["duties"]
              for one in row.get("loans", [row]) if one["code"] in ("renew", "lift_freeze")]
     return [[one["code"] for one in items if one["suit"] == suit] for suit in suits]

@@ -6,6 +6,7 @@ from support.bank.lacking_bank import (DECEMBER, NOVEMBER, OCTOBER, REFUSAL, TOD
                                        lacking, loans)
 from support.bank.monthly_bank import LOANS, scans_of
 from support.consortium import COURTS, Checks, Consortium
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 check = Checks()
@@ -30,7 +31,7 @@ def begin(bank):
     for suit in bank.suits.values():
         bank.approve(suit)
         assert bank.download(suit) is None
-    bank.chain.wait_for_jobs()
+    settle()
 
 
 def held(bank, words):

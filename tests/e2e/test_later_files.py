@@ -12,7 +12,7 @@ from support.bank.staff_forms import progress_entry
 from support.consortium import PROGRAM, Checks, Consortium
 from support.court.court_services import CourtServices
 from support.suits.motions import BankStaffClient
-from support.waiting import until
+from support.waiting import settle, until
 from support.year.simulation import set_simulated_date
 
 from documents import TEMPLATE_VERSION, TEMPLATES
@@ -61,7 +61,7 @@ class Bank(CaseCommands):
         assert not [item for item in items.values() if item["verdict"] == "wrong"], items
         done = self.last.carry_out(self.reviewer)
         assert done["state"] == "done" and not done["refused"] + done["overtaken"], done
-        self.chain.wait_for_jobs()
+        settle()
         again = self.upload(sheets)
         check("the same file has nothing more to write",
               {item["verdict"] for item in again.values()} <= {"equal", "conflict"}, again)
@@ -80,7 +80,7 @@ class Bank(CaseCommands):
         self.officer.must_send(f"loans/{self.loan_id(contract)}/events", {
             "act": "correct", "record": record["id"], "field": field, "value": value,
             "reason": "对照原件"})
-        self.chain.wait_for_jobs()
+        settle()
 
     def deadlines(self, contract, code):
         rows = self.officer.must_send(f"suits/{self.loan_id(contract)}/days")["rows"]

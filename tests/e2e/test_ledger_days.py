@@ -11,6 +11,7 @@ from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
 from support.loans.scripted_loan import SCAN
 from support.suits.operative_forms import OfficerForm
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 from old_loans import NUMBERS, as_workbook
@@ -28,7 +29,7 @@ def day(offset):
 class Bank(LedgerBank):
     def go_to(self, offset):
         self.restart_on(TODAY + timedelta(offset))
-        self.chain.wait_for_jobs()
+        settle()
 
     def days(self, suit):
         return self.officer.must_send(f"suits/{suit}/days?next=todo")
@@ -38,7 +39,7 @@ class Bank(LedgerBank):
             "event": event, "suit": suit, "reason": "案卷"} | values))
 
     def home(self):
-        self.chain.wait_for_jobs()
+        settle()
         return self.officer.must_send("today?order=kind&open=all")
 
     def tasks(self, suit):
@@ -204,7 +205,7 @@ def import_october(bank):
 
 def check_report(bank, import_loans, suits):
     def unknown(month):
-        bank.chain.wait_for_jobs()
+        settle()
         rows = bank.reviewer.must_send("reports/recoveries/events?from=2026-01-01"
                                        f"&figure=unknown_cash&by=month&key={month}")["rows"]
         return {row["suit"]["contract_no"] for row in rows}
@@ -215,7 +216,7 @@ def check_report(bank, import_loans, suits):
                     if one["key"] == "payments")
         status = bank.reviewer.send("settings", form["act"]["with"] | {
             "act": "payments", "payments_since": since, "reason": "停用台账"})[0]
-        bank.chain.wait_for_jobs()
+        settle()
         return status
 
     def is_cash_whole(suit):

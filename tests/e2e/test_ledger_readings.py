@@ -8,7 +8,7 @@ from types import SimpleNamespace
 from support.bank.importing_bank import LOANS
 from support.consortium import ROOT, Checks, Consortium
 from support.robots.collecting_bank import HAS_ENGINE, CollectingBank, sheet_row
-from support.waiting import until
+from support.waiting import settle, until
 
 import cards
 from old_loans import NUMBERS, address, scan, scans
@@ -135,7 +135,7 @@ def check_agreement(bank):
           == {"conflict_balance", "conflict_default_day"} and not stops(bank.findings(QUIET)), page)
     add_record(bank, QUIET, "loan.repayment", occurred_at=str(PAID_ON), total="3000.00",
                split="按账面", principal="3000.00")
-    bank.chain.wait_for_jobs()
+    settle()
     check("a known payment explains a higher one", not conflicts(read(bank, QUIET)))
     page = read(bank, QUIET, [repayment(PAID_ON, "3000.00")], 贷款余额="92000.00")
     check("and agrees once the ledger has booked it",

@@ -13,7 +13,7 @@ from support.destruction import Office, said
 from support.evidence_client import Api, batch, lines, open_api, repayment
 from support.recovery.journaled_service import (
     LARGE, JournaledService, RecordPusher, bank_returns_original, check, make_pdf)
-from support.waiting import is_listening, run_jobs_once, until
+from support.waiting import is_listening, settle, until
 
 IS_LONG = bool(os.environ.get("GUZHENG_SOAK"))
 ROWS, PUSHES, CALLERS = (50000, 6000, 8) if IS_LONG else (50, 30, 3)
@@ -226,7 +226,7 @@ def check_first_backup(chain, config):
     config.write_text(f"backup_folder: {shelf}\n" + config.read_text())
     chain.start("court")
     until(lambda: is_listening(chain.court_port))
-    run_jobs_once(chain.children["court"].pid)
+    settle()
     check("court: it makes no backup before it has caught up", not list(shelf.glob("*.gzbackup")))
     chain.start("court-high")
     told = until(lambda: chain.log("court"),
@@ -246,7 +246,7 @@ def court_loses_its_disk(chain):
         filer.put(scan[at:at + LARGE // 2 if at == 0 else None], len(scan), at, sm3(scan))
     references = [f"J{n}" for n in range(5)]
     receipts = [filer.post(build_filing(r))[0]["status"]["receipt"] for r in references[:-1]]
-    chain.wait_for_jobs()  # these are published, and the last one may not be
+    settle()  # these are published, and the last one may not be
     receipts.append(filer.post(build_filing(references[-1]))[0]["status"]["receipt"])
     chain.kill("court")
 
@@ -288,7 +288,7 @@ def has_certificate(chain, filer, reference):
 def lose_answered_receipt(chain, filer, reference):
     """The bank's log answers the platform, and loses its end before any court has a copy."""
     log, older, platform = chain.chain / "bank/log", chain.folder / "older", chain.children["court"]
-    chain.wait_for_jobs()
+    settle()
     size = chain.status()["log"]["size"]
     chain.stop("bank")
     shutil.copytree(log, older)
@@ -300,7 +300,7 @@ def lose_answered_receipt(chain, filer, reference):
         chain.stop(court)
     platform.send_signal(signal.SIGCONT)
     until(lambda: chain.status()["log"]["size"] > size)
-    run_jobs_once(platform.pid)
+    settle()
     chain.kill("bank")
     shutil.rmtree(log)
     older.rename(log)

@@ -19,6 +19,7 @@ from support.bank.staff_forms import repayment
 from support.consortium import Checks, Consortium
 from support.suits import motions
 from support.suits.settlements import pdf_text
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 from old_loans import scan, yuan
@@ -183,7 +184,7 @@ class Bank(MonthlyBank):
                   outcomes[-1] == outcomes[0] and set(items) == {row["contract"] for row in rows}
                   and {item["verdict"] for item in items.values()} == {"changed"}, one.draft)
         assert one.carry_out(self.reviewer)["imported"] == len(rows)
-        self.chain.wait_for_jobs()
+        settle()
         check(f"{day}: the short sheet makes no suit", self.suits() == suits)
         return items, lacking
 

@@ -6,6 +6,7 @@ from datetime import date
 from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
 from support.bank.staff_forms import progress_entry
 from support.consortium import Checks, Consortium
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 from old_loans import scan
@@ -19,7 +20,7 @@ WITHDRAWN = {"结案方式": "撤诉", "裁判日": "2026-10-20"}
 
 
 def tasks(bank, *suits):
-    bank.chain.wait_for_jobs()
+    settle()
     home = bank.officer.must_send("today?order=kind&open=all")
     items = [one for row in home["duties"] for one in row.get("loans", [row])
              if one["code"] in ("renew", "freeze_end", "lift_freeze")]

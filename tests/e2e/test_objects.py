@@ -21,7 +21,7 @@ from support.large import Memory, contract, post, post_item, write_large
 from support.object_stores import (
     BUCKET, KEY_ID, SECRET, FaultyS3Proxy, MotoStore, SeaweedStore, s3_error_response, set_rows)
 from support.recovery.backups import MASTERS, WAIT_S, make_backup_key, restore
-from support.waiting import until
+from support.waiting import settle, until
 
 LARGE = 48 << 20  # The signatures of a smaller contract are looked at in memory.
 AWAY = "object_store_away"
@@ -306,7 +306,7 @@ def sweep(bank, config, place):
         log = bank.chain.folder / "court.log"
         start = log.stat().st_size
         bank.chain.start_platform()
-        bank.chain.wait_for_jobs()
+        settle()
         logged = log.read_bytes()[start:]
         assert all(words in logged for words in (b"the sweep has ended", *alarms)), logged
         bank.chain.stop("court")

@@ -17,7 +17,7 @@ from support.defendant_portal import DefendantClient
 from support.loans.scripted_loan import CourtStaffClient
 from support.suits.operative_forms import JudgeForm, OfficerForm, adopt_court_part
 from support.suits.settlements import LoanToSettle, SettlementSetup
-from support.waiting import is_listening, until
+from support.waiting import is_listening, settle, until
 
 check = Checks()
 SUMS = ("principal", "interest", "penalty", "compound", "costs", "fee")
@@ -271,7 +271,7 @@ def store_old_part(s, *edit):
             pdf=make_court_pdf(["判决如下：", *wrap(orders.replace(*edit), 40)]))
     s.at_court().submit(answers | {"other": "old release"})
     s.enter("decision_served", party=s.places[0])
-    s.w.chain.wait_for_jobs()
+    settle()
     return answers
 
 
@@ -287,7 +287,7 @@ def insist_on_old_part(s):
 
 def doubts_about(s, borrower):
     """Returns who is told that the part cannot be relied on."""
-    s.w.chain.wait_for_jobs()
+    settle()
     loan = s.loan.phone.ask("home")["loans"][0]
     return {who for who, is_told in {
         "judge's list": s.loan.suit in str(s.judge.ask("cases")["differing"]),

@@ -20,7 +20,7 @@ from support.loans.claim_examples import (NAME, PARTY, BankWithoutLoans, Example
 from support.loans.scripted_loan import CourtStaffClient
 from support.suits.lived_suit import JUDGE
 from support.suits.motions import BankStaffClient
-from support.waiting import until
+from support.waiting import settle, until
 from support.year.simulation import append_lines
 
 from check_digits import id_number
@@ -182,7 +182,7 @@ class World:
         expected = sum(len(loan.items) + len(loan.records) for loan in loans)
         push_example_loans(self.chain.api_port, loans)
         assert sum(len(loan.records) for loan in loans) == expected, "a record was refused"
-        self.chain.wait_for_jobs()
+        settle()
 
     def edit(self, loan, act, form, **values):
         files = {"file": pdf(f"{loan.no} {values}".encode().hex())}
@@ -246,7 +246,7 @@ def draft_all(w, loans):
     w.push([loan for loan in loans if loan.items])
     for loan in loans:
         complete(w, loan)
-    w.chain.wait_for_jobs()
+    settle()
     drafts = w.draft([loan for loan in loans if not loan.has("reserved")], not_due="通知无法送达")
     drafts |= w.draft([loan for loan in loans if loan.has("reserved")], not_due="通知无法送达",
                       security="担保合同尚未找到")
@@ -343,7 +343,7 @@ def file_all(w, loans):
         check(f"{loan.line}: only a penalty rate that a record proves earns a mark",
               (rows["罚息"] == "matches") != loan.has("low"), rows)
         w.clerk.ask(f"{filing}/acts", {"act": "accept"})
-    w.chain.wait_for_jobs()
+    settle()
     numbers = until(lambda: {status.get("case_number")
                              for status in filing_statuses(w.desk).values()},
                     lambda found: None not in found)

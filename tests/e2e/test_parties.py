@@ -20,7 +20,7 @@ from support.suits import motions
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.operative_forms import OfficerForm
 from support.suits.settlements import pdf_text
-from support.waiting import until
+from support.waiting import settle, until
 from support.year.simulation import set_simulated_date
 
 from check_digits import id_number
@@ -91,7 +91,7 @@ class Loan:
         self.edit("correct", "fact", party=person.number, member="id_number", value=number)
         person.former_numbers.append(person.number)
         person.number = number
-        self.bank.chain.wait_for_jobs()
+        settle()
 
     def add_guarantor(self):
         person = Person(LATECOMER)
@@ -147,7 +147,7 @@ class Loan:
                 "consents": phone.ask("consents")["loans"], "pages": pages}
 
     def check_phones(self):
-        self.bank.chain.wait_for_jobs()
+        settle()
         for person in self.people:
             seen = self.seen_by(person.number)
             if person.state == STRUCK:

@@ -6,7 +6,7 @@ import time
 from contextlib import contextmanager
 
 from support.consortium import Checks, Consortium, rows, run
-from support.waiting import is_listening, until
+from support.waiting import is_listening, settle, until
 
 
 def reconcile(chain, *options):
@@ -41,7 +41,7 @@ def restore(chain, name, path, kept):
     chain.start(name)
     chain.wait_ready()
     wait_court(chain)
-    chain.wait_for_jobs()
+    settle()
 
 
 def flip_entry(path):
@@ -74,7 +74,7 @@ def change_store(chain, statement, value):
 def restore_store(chain):
     with stopped_bank(chain) as database:
         database.restore()
-    chain.wait_for_jobs()
+    settle()
 
 
 def store(chain, check):
@@ -143,7 +143,7 @@ def mirror(chain, check):
     status, report = reconcile(chain)
     check("a court is away: said, and no difference", status == 0 and report["silent"] == 1, report)
     chain.start("court-basic")
-    chain.wait_for_jobs()
+    settle()
 
 
 def lost_store(chain, check):
@@ -152,7 +152,7 @@ def lost_store(chain, check):
         database.save("old")
     folder, _ = chain.batch(part=2, loans=1)
     chain.submit(folder)
-    chain.wait_for_jobs()
+    settle()
     with stopped_bank(chain) as database:
         database.save()
         newer = {path: path.read_bytes() for path in chain.chain.glob("bank/identity.sqlite")}
@@ -180,7 +180,7 @@ def lost_store(chain, check):
 def recorded(chain, check):
     status, report = reconcile(chain, "--record")
     check("the result is put on the chain", status == 0, report)
-    chain.wait_for_jobs()
+    settle()
     answer = run("find", "--socket", chain.socket, "--json", "--from",
                  time.strftime("%Y-%m-%d", time.gmtime(time.time() + 8 * 3600)), "--kind",
                  "reconciliation.report")
@@ -205,7 +205,7 @@ def main():
         chain.start_all()
         folder, _ = chain.batch(loans=5)
         chain.submit(folder)
-        chain.wait_for_jobs()
+        settle()
         status, report = reconcile(chain)
         check("nothing differs", status == 0 and report["differences"] == 0
               and report["records"] == rows(folder) == report["entries"]
@@ -221,7 +221,7 @@ def main():
         mirror(chain, check)
         lost_store(chain, check)
         recorded(chain, check)
-        chain.wait_for_jobs()
+        settle()
         people = run("reconcile", "--socket", chain.socket, "--sample")
         check("never says 「比对一致」: only a sample was compared", people.returncode == 0
               and "比对一致" not in people.stdout and "其余未比对" in people.stdout, people.stdout)

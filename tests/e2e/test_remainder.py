@@ -7,6 +7,7 @@ from decimal import Decimal
 from support.bank.staff_forms import posted_letter
 from support.consortium import Checks, Consortium
 from support.suits.lived_suit import InstalmentLoan, Life
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 
@@ -51,7 +52,7 @@ def accelerate_again(life):
     check("a new notice demands the rest", "320,000.00" in str(letter), letter)
     life.officer.ask(f"notices/{number}/events", {"act": "arrived", "on": str(life.today)},
                      "receipt/1")
-    life.chain.wait_for_jobs()
+    settle()
 
 
 def sue_for_the_rest(life, first):

@@ -7,6 +7,7 @@ from support.consortium import Checks, Consortium
 from support.loans.scripted_loan import SCAN
 from support.suits import motions
 from support.suits.operative_forms import OfficerForm
+from support.waiting import settle
 
 check = Checks()
 DUE = JUDGED | {"裁判日": "2026-08-03", "生效日": "2026-08-24", "履行期限届满日": "2026-09-03",
@@ -133,7 +134,7 @@ def check_payments_before_import(bank):
 
 def check_transfers_and_report(bank, undecided):
     def unknown_cash(month):
-        bank.chain.wait_for_jobs()
+        settle()
         rows = bank.reviewer.must_send("reports/recoveries/events?from=2026-01-01"
                                        f"&figure=unknown_cash&by=month&key={month}")["rows"]
         return {row["suit"]["contract_no"] for row in rows} & {"AJ-121", "AJ-124"}

@@ -11,6 +11,7 @@ import same_checks_operation
 from same_checks_world import World
 from support.consortium import Checks, Consortium
 from support.http_api.route_table import ROUTES
+from support.waiting import settle
 
 # In this order: an exit stops new business, and named accounts end the others.
 TABLES = [same_checks_bank.rows, same_checks_court.rows, same_checks_import.rows,
@@ -74,7 +75,7 @@ def main():
     with Consortium() as chain:
         world = World(chain)
         for table in TABLES:
-            chain.wait_for_jobs()
+            settle()
             for row in table(world):
                 check_row(chain, row)
                 tried.add(row.route)

@@ -8,6 +8,7 @@ from openpyxl import Workbook
 from support.bank.ledger_bank import JUDGED, LedgerBank, case
 from support.bank.sheet_import import SheetImport
 from support.consortium import Checks, Consortium
+from support.waiting import settle
 
 from old_loans import NUMBERS, as_workbook
 
@@ -37,7 +38,7 @@ def carry_out(bank, one):
     """Returns the references of all suits by their contracts."""
     done = one.carry_out(bank.reviewer)
     assert done["state"] == "done" and not done["refused"], done
-    bank.chain.wait_for_jobs()
+    settle()
     return {row["contract_no"]: row["reference"]
             for row in bank.officer.must_send("suits")["suits"]}
 

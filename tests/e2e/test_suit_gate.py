@@ -10,7 +10,7 @@ from support.bank.case_commands import PASSWORDS
 from support.bank.gated_bank import PRINCIPAL, GatedBank, balances
 from support.bank.monthly_bank import LOANS
 from support.consortium import ROOT, Checks, Consortium
-from support.waiting import until
+from support.waiting import settle, until
 from support.year.simulation import set_simulated_date
 
 check = Checks()
@@ -187,7 +187,7 @@ def check_waiting(bank, cause, suits):
 def try_cause(bank, cause, suits):
     cause.begin(bank, suits)
     bank.set_line(is_up=True)
-    bank.chain.wait_for_jobs()
+    settle()
     check_pages(bank, cause, suits)
     are_all_right = True
     for way, attempt in WAYS.items():

@@ -8,6 +8,7 @@ from support.bank.reconciling_bank import (NOVEMBER, OCTOBER, RUNNING, TODAY, Re
                                            loan)
 from support.consortium import Checks, Consortium
 from support.evidence_client import Api
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 check = Checks()
@@ -150,7 +151,7 @@ def check_shared_case(bank):
 
 def check_report(bank):
     def unknown():
-        bank.chain.wait_for_jobs()
+        settle()
         report = bank.reviewer.must_send(f"reports/recoveries?from=2026-11-01&to={NOVEMBER}")
         return report["total"]["unknown_cash"]
 

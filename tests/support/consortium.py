@@ -15,7 +15,7 @@ from pathlib import Path
 
 from support.databases import check_engine, open_databases
 from support.local_socket import read_status
-from support.waiting import until, until_jobs_rest
+from support.waiting import CLOCK, settle, until
 
 from sdf_device import make_devices
 
@@ -93,6 +93,7 @@ def remove(folder):
 
 class Consortium:
     postgres, databases, kept, customer_port = None, {}, None, 0
+    settles = bool(CLOCK)  # On the real clock, settle() takes seconds, and would spoil a benchmark.
 
     def __init__(self, suite="gm", simulator=None, kept=None):
         """With the simulator's library, each member has its keys in one of `devices`. The folder
@@ -174,16 +175,14 @@ class Consortium:
         if self.children["bank"].poll() is not None:
             sys.exit("the bank does not start: " + self.log("bank"))
 
-    def wait_for_jobs(self):
-        """Waits until the background jobs of bank and platform have dealt with all that happened so
-        far, and every court that answers has cosigned it. docs/dev/testing.md has the limits."""
-        assert PROGRAM.endswith("_for_tests"), "give this test with_hooks in tests/meson.build"
-        until_jobs_rest([self.children[name].pid for name in ("bank", "court")
-                         if name in self.children],
-                        lambda: "bank" not in self.children or is_cosigned(self.status()))
+    def hand_over(self):
+        """The fixtures call this where one party's act gives another party work. A script that
+        looks at the steps in between, or interrupts them, clears `settles`."""
+        if self.settles:
+            settle()
 
     def pause_job(self, job):
-        """Keeps "import" or "screening" from working until resume_job. It needs with_hooks."""
+        """Keeps "import" or "screening" from working until resume_job. It needs with_faults."""
         (self.folder / "pauses").mkdir(exist_ok=True)
         (self.folder / "pauses" / job).touch()
 

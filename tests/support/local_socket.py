@@ -18,14 +18,22 @@ class UnixHttpConnection(http.client.HTTPConnection):
         self.sock.connect(self.path)
 
 
-def read_status(path):
-    """Returns the output of `guzheng status --json`, or None if the bank does not answer. It uses
-    the socket, because starting the program for each poll would take most of a test's processor
-    time."""
+def ask_socket(path, route, request=None):
+    """Returns what a command would print with --json, or None after a refusal or without an answer.
+    Starting the program for each poll would take most of a test's processor time."""
     with contextlib.closing(UnixHttpConnection(path)) as connection:
         try:
-            connection.request("GET", "/control/status")
+            if request is None:
+                connection.request("GET", route)
+            else:
+                connection.request("POST", route, json.dumps(request),
+                                   {"Content-Type": "application/json"})
             answer = connection.getresponse()
             return json.loads(answer.read()) if answer.status == 200 else None
         except (OSError, http.client.HTTPException):
             return None
+
+
+def read_status(path):
+    """Returns the output of `guzheng status --json`, or None if the bank does not answer."""
+    return ask_socket(path, "/control/status")

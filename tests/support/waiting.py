@@ -1,15 +1,24 @@
-"""Waiting on a condition. A wait that times out fails the test."""
+"""Waiting on a condition, or until nothing is left to do. A wait that times out fails the test."""
+import contextlib
+import ctypes
+import itertools
 import os
 import socket
+import threading
 import time
 
+from support.threads import Threads
 
 # The limit ends a test that hangs. It says nothing about the program's speed.
 PATIENCE_S = 600 if os.environ.get("GUZHENG_SOAK") else 180
 FIRST_PAUSE_S, LONGEST_PAUSE_S = 0.01, 0.25
-# A job may finish a step without a sign of work, as when the bank reads the court's news. The job
-# that takes the next step shows one in the following round, or in the one after.
-QUIET_ROUNDS = 3
+# The longest course of timers is a suit's, from the clerk through the case system to the bank.
+IDLE_STEPS_MS = 500, 500, 1000, 1000, 2000, 2000, 2000, 3000
+PAUSES_MAX = 25  # before each step, because a job that waits for a stopped member polls as quickly
+QUIET_ROUNDS, BUSY_PAUSE_S = 2, 0.005
+
+CLOCK = ctypes.CDLL(None) if "GUZHENG_TEST_SHIFT" in os.environ else None  # skipping_clock.c
+SETTLING = threading.Lock()
 
 
 class WaitTimeoutError(AssertionError):
@@ -33,20 +42,44 @@ def until(look, is_so=bool, *, seconds=None):
     return seen
 
 
-def run_jobs_once(pid):
-    """Runs a round of each job of a process, and returns its signs of work (job_hooks.c)."""
-    with socket.socket(socket.AF_UNIX) as hook:
-        hook.settimeout(PATIENCE_S)
-        until(lambda: hook.connect_ex(f"\0guzheng-jobs-{pid}") == 0)
-        return int(hook.recv(32))
+def until_all_sleep(threads, end):
+    """A thread may wake one that has been looked at already, so all must be seen asleep twice."""
+    quiet_rounds = 0
+    while quiet_rounds < QUIET_ROUNDS:
+        quiet_rounds += 1
+        if quiet_rounds == QUIET_ROUNDS:
+            threads.find_new()
+        for thread in threads.running():
+            if time.monotonic() > end:
+                raise WaitTimeoutError(f"the thread {thread} does not come to rest")
+            quiet_rounds = 0
+            time.sleep(BUSY_PAUSE_S)
 
 
-def until_jobs_rest(pids, is_ready):
-    """Waits until these processes' jobs show no work, and is_ready(), for some rounds."""
-    def counts():
-        return is_ready() and [run_jobs_once(pid) for pid in pids]
+def skips_ms():
+    """A job that only pauses between two pieces of its work does not use up the idle time."""
+    CLOCK.test_clock_set_settling(True)
+    for idle_ms in IDLE_STEPS_MS:
+        yield from itertools.islice(iter(CLOCK.test_clock_ms_until_work_resumes, 0), PAUSES_MAX)
+        yield idle_ms
+    CLOCK.test_clock_set_settling(False)
 
-    until(counts, lambda first: first and all(counts() == first for _ in range(QUIET_ROUNDS)))
+
+def settle():
+    """Returns when all that the script has started has nothing left to do.
+
+    Whenever every thread sleeps, the clock skips ahead, so that timers run out. Only such idle time
+    counts, so a slow machine cannot shorten the wait. A script on the real clock sleeps through
+    it."""
+    with SETTLING, contextlib.closing(Threads()) as threads:
+        end = time.monotonic() + PATIENCE_S
+        until_all_sleep(threads, end)
+        for ms in skips_ms() if CLOCK else IDLE_STEPS_MS:
+            if CLOCK:
+                CLOCK.test_clock_skip(ms)
+            else:
+                time.sleep(ms / 1000)
+            until_all_sleep(threads, end)
 
 
 def is_listening(port):

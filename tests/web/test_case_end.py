@@ -15,6 +15,7 @@ from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
 from support.documents import court_notices as notices
 from support.suits.doubted_judgments import enter_doubted_judgment
+from support.waiting import settle
 
 check = Checks()
 NAMES = [family + given for family in "岑温池路纪" for given in ("望舒", "秋实")]
@@ -65,7 +66,7 @@ def main():
                 "time": "09:00"}))
         for suit, row in zip(suits[12:], DOUBTED, strict=True):
             enter_doubted_judgment(bank.reviewer if row is DOUBTED[-1] else bank.officer, suit, row)
-        chain.wait_for_jobs()
+        settle()
         write_papers(Path(folder))
         world = SimpleNamespace(environment={
             "BANK": f"http://127.0.0.1:{bank.port}", "FOLDER": folder, "OFFICER": PASSWORDS["yu"],

@@ -14,6 +14,7 @@ from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import make_court_pdf
 from support.suits.settlements import pdf_text
+from support.waiting import settle
 
 check = Checks()
 DUE = JUDGED | {"裁判日": "2026-08-03", "生效日": "2026-08-24", "履行期限届满日": "2026-09-03"}
@@ -35,7 +36,7 @@ def receive_judgments(bank, suits):
         bank.officer.must_send(f"suits/{suit}/days", progress_entry({
             "event": "decided", "on": "2026-12-21", "suit": suit,
             "reason": "法院电话告知"}))
-    bank.chain.wait_for_jobs()
+    settle()
 
 
 def check_archive(path):

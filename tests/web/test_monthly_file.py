@@ -10,6 +10,7 @@ from support.bank.case_commands import PASSWORDS
 from support.bank.monthly_bank import CASES, LOANS, MonthlyBank, case_row, loan_row
 from support.bank.staff_ui import run_browser_test
 from support.consortium import Checks, Consortium
+from support.waiting import settle
 
 from old_loans import as_workbook
 
@@ -57,7 +58,7 @@ def main():
             "BANK": f"http://127.0.0.1:{bank.port}", "FOLDER": folder,
             "OFFICER_PASSWORD": PASSWORDS["yu"], "REVIEWER_PASSWORD": PASSWORDS["feng"]})
         if check("the file is reconciled", run_browser_test(world, "monthly_file", [])):
-            chain.wait_for_jobs()
+            settle()
             listed = {one["contract_no"] for one in bank.officer.must_send("suits")["loans"]}
             check("the written-off loans stay listed, and the repaid and the cured one leave",
                   {"GONE", "FLAG"} <= listed and not {"ZERO", "CURED"} & listed, listed)

@@ -17,6 +17,7 @@ from support.consortium import Checks, Consortium
 from support.court.judgment_files import make_court_pdf
 from support.documents import court_notices as notices
 from support.suits.settlements import pdf_text
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 check = Checks()
@@ -35,7 +36,7 @@ def write_papers(folder):
 
 
 def browse(bank, folder, stage):
-    bank.chain.wait_for_jobs()
+    settle()
     world = SimpleNamespace(environment={
         "BANK": f"http://127.0.0.1:{bank.port}", "FOLDER": str(folder), "STAGE": stage,
         "OFFICER": PASSWORDS["yu"], "REVIEWER": PASSWORDS["feng"], "CASES": json.dumps(CASES)})
@@ -53,7 +54,7 @@ def check_applications(path):
 
 
 def check_proceeds(bank):
-    bank.chain.wait_for_jobs()
+    settle()
     found = {row["thing"]["name"]: (row["thing"]["auction"]["step"], row["thing"].get("cash"))
              for row in bank.officer.must_send("property")["rows"]}
     check("each flat is sold, and has brought its own proceeds",

@@ -6,6 +6,7 @@ import time
 
 from support.consortium import (PROGRAM, count)
 from support.loans.generated_loans import write_overdue_loans
+from support.local_socket import ask_socket
 
 OVERDUE = 9  # the number of loans that make_overdue.py generates
 PASSWORDS = {"yu": "officer's long password", "xue": "another officer's one",
@@ -43,12 +44,23 @@ class CaseCommands:
             assert made.returncode == 0, made.stderr
         for folder in sorted(p for p in overdue.iterdir() if p.is_dir()):
             assert count(self.chain.submit(folder), "refused") == 0
+        # With each skipped second, the bank would wait longer for a platform that starts later.
+        if "court" in self.chain.children or "court_url" not in self.config.read_text("utf-8"):
+            self.chain.hand_over()
+
+    def filings(self):
+        """Returns the filings by reference, or None while the bank does not answer."""
+        answer = ask_socket(self.chain.socket, "/control/cases",
+                            {"act": "status", "user": "yu", "password": PASSWORDS["yu"]})
+        return answer and {f["reference"]: f for suit in answer["suits"] for f in suit["filings"]}
 
     def ask(self, user, *arguments, password=None):
         """Runs `guzheng case` as `user`. Returns (exit status, JSON output or else stderr)."""
         answer = run_with_stdin(password or PASSWORDS.get(user, "x"), "case", *arguments,
                                 "--user", user, "--socket", self.chain.socket,
                                 "--json")
+        if arguments[0] == "file" and answer.returncode == 0 and "court" in self.chain.children:
+            self.chain.hand_over()
         return answer.returncode, json.loads(answer.stdout or "null") or answer.stderr
 
 

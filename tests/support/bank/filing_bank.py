@@ -39,12 +39,6 @@ class FilingBank(CaseCommands):
             assert self.ask("feng", "approve", reference, "--confirm")[0] == 0
         return references
 
-    def filings(self):
-        """Returns the filings by reference, or None while the bank does not answer."""
-        status, answer = self.ask("yu", "status")
-        return {f["reference"]: f for suit in answer["suits"] for f in suit["filings"]} \
-            if status == 0 else None
-
     def wait_for_filing(self, reference, condition):
         """Waits until the filing satisfies `condition`, and returns the filing."""
         return until(lambda: (self.filings() or {}).get(reference),

@@ -11,7 +11,7 @@ from support.bank.monthly_bank import BORROWER, LOANS, MonthlyBank, loan_row, sc
 from support.consortium import ROOT, free_ports, run
 from support.loans.scripted_loan import StaffClient
 from support.robots.fake_robot import FakeRobot
-from support.waiting import until
+from support.waiting import settle, until
 from support.year.simulation import append_lines
 
 from oldsystems.seal import TOKEN
@@ -148,4 +148,4 @@ class GatedBank(FilingBank, MonthlyBank):
         for path, record in zip(paths, before, strict=True):
             until(lambda path=path: self.officer.must_send(path)["record"],
                   lambda now, record=record: now != record)
-        self.chain.wait_for_jobs()
+        settle()

@@ -9,7 +9,7 @@ from support.consortium import PROGRAM, free_ports
 from support.court.court_services import CourtServices
 from support.loans.scripted_loan import CourtStaffClient
 from support.suits.motions import BankStaffClient
-from support.waiting import until
+from support.waiting import settle, until
 
 from old_loans import UNKNOWN_HEADINGS, as_workbook, as_zip, old_loans
 from suit_facts import suit_facts
@@ -52,7 +52,7 @@ class ImportingBank(CaseCommands):
     def approve(self, one):
         row = one.carry_out(self.reviewer)
         assert row["state"] == "done" and row["refused"] == 0, row
-        self.chain.wait_for_jobs()
+        settle()
 
     def loan_id(self, contract):
         return self.officer.must_send("loans/find", {"text": contract})["loans"][0]["id"]

@@ -5,7 +5,7 @@ from support.bank.case_commands import PASSWORDS, CaseCommands
 from support.bank.sheet_import import SheetImport
 from support.court.court_services import CourtServices
 from support.suits.motions import BankStaffClient
-from support.waiting import is_listening, until
+from support.waiting import is_listening, settle, until
 from support.year.simulation import set_simulated_date
 
 from old_loans import as_workbook
@@ -55,10 +55,10 @@ class LedgerBank(CaseCommands):
         items = sheet.preview()["items"]
         assert not [item for item in items if item["verdict"] == "wrong"], items
         done = sheet.carry_out(self.reviewer)
-        self.chain.wait_for_jobs()
+        settle()
         return [f"台账{done['id']}-{line:04d}" for line in sorted(item["line"] for item in items)]
 
     def listed(self, suit):
-        self.chain.wait_for_jobs()
+        settle()
         return next(row for row in self.officer.must_send("suits")["suits"]
                     if row["reference"] == suit)

@@ -6,7 +6,7 @@ from support.bank.sheet_import import SheetImport, approve, finished_import, rev
 from support.bank.staff_forms import repayment
 from support.court.court_services import CourtServices
 from support.suits.motions import BankStaffClient
-from support.waiting import is_listening, run_jobs_once, until
+from support.waiting import is_listening, settle, until
 from support.year.simulation import set_simulated_date
 
 from documents import TEMPLATE_VERSION, TEMPLATES
@@ -78,7 +78,7 @@ class MonthlyBank(CaseCommands):
         assert not preview["counts"]["wrong"] + preview["counts"]["conflict"], preview
         done = one.carry_out(self.reviewer)
         assert done["state"] == "done" and not done["refused"] + done["overtaken"], done
-        self.chain.wait_for_jobs()
+        settle()
         return preview
 
     def approve_unwritten(self, sheet, rows):
@@ -90,7 +90,7 @@ class MonthlyBank(CaseCommands):
     def finish_import(self):
         """Waits for the writing alone, and neither for the courts nor for the screening."""
         self.chain.resume_job("import")
-        run_jobs_once(self.chain.children["bank"].pid)
+        settle()
         done = finished_import(self.officer, self.unwritten)
         assert done["state"] == "done" and not done["refused"], done
 
@@ -124,7 +124,7 @@ class MonthlyBank(CaseCommands):
 
     def tasks(self, staff=None):
         """Returns everybody's to-do items that concern one loan or suit."""
-        self.chain.wait_for_jobs()
+        settle()
         route = "today?duties=all&open=all&rows=999&loans=999"
         rows = (staff or self.officer).must_send(route)["duties"]
         return [one for row in rows for one in row.get("loans") or [row]]

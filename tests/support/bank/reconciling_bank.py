@@ -5,6 +5,7 @@ from support.bank.monthly_bank import MonthlyBank, case_row, loan_row
 from support.bank.staff_forms import progress_entry
 from support.suits import motions
 from support.suits.settlements import pdf_text
+from support.waiting import settle
 
 TODAY, NEXT_MONTH = date(2026, 11, 4), date(2026, 12, 3)
 OCTOBER, NOVEMBER = "2026-10-31", "2026-11-30"
@@ -26,7 +27,7 @@ def case(n, day, principal="120000", interest="8000", **cells):
 
 class ReconcilingBank(MonthlyBank):
     def page(self, contract):
-        self.chain.wait_for_jobs()
+        settle()
         [suit] = [one["reference"] for one in self.officer.must_send("suits")["suits"]
                   if one["contract_no"] == contract]
         return self.officer.must_send(f"suits/{suit}")

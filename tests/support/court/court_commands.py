@@ -12,6 +12,7 @@ from support.loans.generated_loans import write_loan_portfolio
 
 PASSWORD = "correct horse battery\n"
 STAFF = {"clerk": (COURT, "clerk"), "judge": (COURT, "judge"), "other": ("鲁9903", "clerk")}
+DECISIONS = ("accept", "supplement", "return", "refuse")  # The case system or the bank acts next.
 RULING = PDF + b"% ruling\n"
 
 
@@ -36,6 +37,8 @@ class CourtCommands:
         """Runs a command as `user`. Returns its JSON output, or the exit status if it fails."""
         status, out, _ = self.run(*arguments, "--user", user, "--socket",
                                   self.chain.place / "court.sock")
+        if status == 0 and arguments[0] in DECISIONS:
+            self.chain.hand_over()
         return json.loads(out) if status == 0 else status
 
 

@@ -9,6 +9,7 @@ import urllib.request
 from support.bank.case_commands import run_with_stdin
 from support.clock import SCRIPT_CLOCK
 from support.consortium import ROOT, free_ports
+from support.court.court_commands import DECISIONS
 from support.loans.generated_loans import write_loan_portfolio
 from support.waiting import until
 from support.year.simulation import SHIFTED_SANDBOX
@@ -71,6 +72,8 @@ class CourtServices:
                        "--by", "test")
         done = run_with_stdin(PASSWORD, "court", *arguments, "--user", name, "--socket",
                               self.place / "court.sock")
+        if done.returncode == 0 and arguments[0] in DECISIONS:
+            self.chain.hand_over()
         return done.returncode, done.stdout
 
     def cases(self):
@@ -86,9 +89,7 @@ def draft_and_approve_all(desk):
 
 def filing_statuses(desk):
     """Returns each filing's latest court status by reference, or {} while the bank is down."""
-    status, answer = desk.ask("yu", "status")
-    return {f["reference"]: f["status"] for suit in answer["suits"] for f in suit["filings"]
-            if f["status"]} if status == 0 else {}
+    return {name: f["status"] for name, f in (desk.filings() or {}).items() if f["status"]}
 
 
 def file_and_accept_suits(desk, courts, references):

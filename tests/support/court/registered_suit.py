@@ -11,7 +11,7 @@ from support.court.court_restore import CourtPageClient
 from support.court.docket_form import send_step
 from support.defendant_portal import DefendantClient, DefendantPortal
 from support.recovery.backups import make_backup_key
-from support.waiting import until
+from support.waiting import settle
 
 SHOP, KEEPER = "92379999MA00000026", "379999198501010012"
 GUARANTOR, LAWYER = "37999919800101001X", "379999198704120115"
@@ -55,7 +55,8 @@ class RegisteredSuit:
                       {**evidence_item(3, CARD), "name": "居民身份证",
                        "proves": "罗春燕的主体身份"}])
         self.filer.post(self.line)
-        self.number = until(lambda: filing_status(self.filer, "S").get("case_number"))
+        settle()
+        self.number = filing_status(self.filer, "S")["case_number"]
         self.staff = {}
 
     def post_as_staff(self, user, path, body, scan):

@@ -6,7 +6,7 @@ from support.bank.case_commands import PASSWORDS
 from support.bank.importing_bank import ImportingBank
 from support.consortium import PROGRAM, ROOT, run
 from support.robots.fake_robot import FakeRobot
-from support.waiting import until
+from support.waiting import settle, until
 
 from documents import TEMPLATE_VERSION, TEMPLATES
 from old_loans import NUMBERS, address
@@ -65,7 +65,7 @@ class CollectingBank(ImportingBank):
 
     def findings(self, contract, **decisions):
         """Drafts the suit, and returns its findings by code."""
-        self.chain.wait_for_jobs()
+        settle()
         path = f"suits/{self.loan_id(contract)}/draft"
         self.drafted = until(lambda: self.officer.must_send(path, {"decisions": decisions}),
                              lambda said: "unpublished" not in str(said)

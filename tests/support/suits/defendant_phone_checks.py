@@ -14,7 +14,7 @@ from support.evidence_client import Api
 from support.page_client import PageClient
 from support.suits import motions
 from support.suits.operative_forms import OfficerForm
-from support.waiting import until
+from support.waiting import settle, until
 
 PASSWORD = "a defendant's long password"
 CHINA = timezone(timedelta(hours=8))
@@ -164,7 +164,7 @@ def check_judgment_shown(chain: Any, staff: BankJsonClient, reference: str,
         "liable.1": "还款", "liable.2": "不承担责任"})
     assert "record" in answer, answer
     given = staff.ask(route)["debt"]
-    chain.wait_for_jobs()
+    settle()
     shown = first.suit_status()
     check("he reads what was judged, and owes what the bank counts",
           shown["judged"]["part"] == "debtor" and shown["owed"]["today"] == given["owed"]["total"]

@@ -8,7 +8,7 @@ from support.court.docket_form import enter_step
 from support.court.judgment_pdfs import docx_paragraphs
 from support.loans.scripted_loan import CourtStaffClient, StaffClient
 from support.suits.lived_suit import JUDGE, Life
-from support.waiting import until
+from support.waiting import settle
 from support.year.simulation import YearSimulation, append_lines
 
 from documents import TEMPLATE_VERSION, TEMPLATES
@@ -47,7 +47,7 @@ class ImportedSuits(Life):
             one.sign_in()
 
     def submit(self):
-        self.chain.wait_for_jobs()
+        settle()
 
     def import_sheets(self, sheets, *, with_scans=True):
         one = SheetImport(self.officer, {"贷款.xlsx": as_workbook(sheets)},
@@ -79,7 +79,7 @@ class ImportedSuits(Life):
     def accept(self, suit, heard_on):
         """Registers the suit and sets its hearing, but serves nobody."""
         self.clerk.ask(f"filings/ccb.sd/{suit}/acts", {"act": "accept"})
-        until(lambda: self.clerk.ask("counts")["approved"] == 0)
+        settle()
         for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
                      {"code": "hearing", "on": str(heard_on), "time": "09:00", "room": "第一法庭"}):
             enter_step(self.clerk, f"cases/ccb.sd/{suit}", step)

@@ -9,7 +9,7 @@ from support.court.judgment_pdfs import docx_paragraphs, remove_draft_marks, tex
 from support.loans.scripted_loan import CourtStaffClient, ScriptedLoan, StaffClient
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.operative_forms import JudgeForm, adopt_court_part
-from support.waiting import until
+from support.waiting import settle
 from support.year.simulation import YearSimulation, append_lines
 
 from interest import EQUAL_PRINCIPAL
@@ -72,7 +72,7 @@ class Life:
 
     def submit(self):
         self.world.submit_nightly_batch(self.loans, self.today)
-        self.chain.wait_for_jobs()
+        settle()
 
     def on_phone(self):
         return self.phone.ask("home")["loans"][0]
@@ -81,7 +81,7 @@ class Life:
         return self.officer.ask(f"loans/{self.handle}/records")["loan"]
 
     def tasks(self):
-        self.chain.wait_for_jobs()
+        settle()
         return {row["code"] for row in self.officer.todo_items()}
 
     def sue(self):
@@ -92,8 +92,7 @@ class Life:
     def file(self, suit):
         self.reviewer.ask(f"suits/{suit}/review", {"act": "approve", "version": 1, "confirm": True})
         assert not self.officer.ask("filings/site", {"references": [suit]})["refused"]
-        until(lambda: self.clerk.send(f"filings/ccb.sd/{suit}")[0] == 200)
-        self.chain.wait_for_jobs()
+        settle()
         return suit
 
     def places(self, suit):
@@ -101,7 +100,7 @@ class Life:
 
     def register(self, suit, heard_on):
         self.clerk.ask(f"filings/ccb.sd/{suit}/acts", {"act": "accept"})
-        until(lambda: self.clerk.ask("counts")["approved"] == 0)
+        settle()
         for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
                      {"code": "hearing", "on": str(heard_on), "time": "09:00", "room": "第一法庭"},
                      *({"code": "served", "party": place, "way": "post"}
@@ -111,7 +110,7 @@ class Life:
     def hear(self, suit):
         """Enters the attendance, and finds each defendant liable as claimed."""
         case = f"cases/ccb.sd/{suit}"
-        until(lambda: self.judge.ask(case)["records"]["result"] == "whole")
+        settle()
         state = self.judge.ask(f"{case}/sitting")
         self.judge.ask("attendance", {"cases": [{
             "organisation": "ccb.sd", "reference": suit, "hearing_on": str(self.today),

@@ -9,7 +9,7 @@ from support.court.judgment_pdfs import remove_draft_marks, text_to_pdf
 from support.suits.defendant_phone_checks import DefendantPhone
 from support.suits.imported_suits import ImportedSuits
 from support.suits.operative_forms import JudgeForm, adopt_court_part
-from support.waiting import until
+from support.waiting import settle
 
 from documents import TEMPLATE_VERSION, TEMPLATES
 from interest import EQUAL_INSTALMENT, Note, make_plan
@@ -82,7 +82,7 @@ class MortgageSuit(ImportedSuits):
     def hear(self):
         """Nobody appears, and the judge finds everything as claimed. Returns his draft's text."""
         self.go_to(HEARD)
-        until(lambda: self.judge.ask(self.case)["records"]["result"] == "whole")
+        settle()
         state = self.judge.ask(f"{self.case}/sitting")
         self.judge.ask("attendance", {"cases": [{
             "organisation": "ccb.sd", "reference": self.suit, "hearing_on": str(HEARD),
