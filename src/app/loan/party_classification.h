@@ -15,3 +15,17 @@ struct party_role_and_type party_role_and_type_of(const struct loan_facts     *f
 /* Returns the credit code of a firm or sole trader, or the identity number of a person. */
 struct bytes               party_id_or_credit_code(const struct loan_facts     *f,
                                                    const struct voucher_record *party);
+
+struct recorded_field {
+    const struct voucher_record *record;
+    const char                  *field;
+};
+/* Finds the identity number of a sole trader's operator. A party's record for the business licence
+ * need not have it, since the contract does. Returns the party's own field if no record has it. */
+struct recorded_field party_find_operator_number(const struct loan_facts     *f,
+                                                 const struct voucher_record *shop);
+
+/* Finds the record, pushed together with the contract, that names this person a co-borrower. NULL:
+ * there is none. */
+const struct voucher_record *party_find_signing_co_borrower(const struct loan_facts *f,
+                                                            struct bytes             id_number);

@@ -8,6 +8,8 @@
 #include "app/court/pleaded_facts.h"
 #include "app/court/filing/filing_review_checklist.h"
 #include "app/pleaded_declaration.h"
+#include "document/identity_check_summary.h"
+#include "document/imported_record.h"
 #include "litigation/loan_event.h"
 #include "litigation/statutory_rates.h"
 #include "litigation/lenient_text_compare.h"
@@ -382,6 +384,43 @@ static bool is_borrower_in_contract(const struct bank_records_proved_by_evidence
     return false;
 }
 
+/* Whether the party's record existed when its contract's did, give or take a nightly batch. */
+static bool was_recorded_with_contract(const struct bank_records_proved_by_evidence *p,
+                                       const struct voucher_record                  *party)
+{
+    const struct date own = proved_record_find_evidence_source(p, party)->proven_on;
+    for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++) {
+        const struct date day = proved_record_find_evidence_source(p, r)->proven_on;
+        if (proved_record_is_current_and_of_kind(p, r, "loan.contract") &&
+            id_numbers_match(proved_record_field(p, r, "contract_no"),
+                             proved_record_field(p, party, "contract_no")))
+            return own.year != 0 && day.year != 0 &&
+                   date_to_days(own) <= date_to_days(day) + RECORDING_LATE_DAYS;
+    }
+    return false;
+}
+
+/* A contract's record names one borrower, and the others have party records. A company's head
+ * passes the identity check at signing even if he signs only for the company, so a record that the
+ * bank added or corrected later does not show that he borrowed. */
+static bool is_co_borrower_since_signing(const struct bank_records_proved_by_evidence *p,
+                                         const struct case_defendant                  *d)
+{
+    const struct bytes                  number = bytes_str(d->id_number);
+    const struct identity_check_summary checks = identity_checks_summarise(&p->rows, number);
+    if (number.n == 0 || checks.passed == NULL || checks.failed != NULL) return false;
+    for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++)
+        if (proved_record_is_current_and_of_kind(p, r, "loan.party") && !voucher_is_imported(r) &&
+            bytes_eq(voucher_recorded(r, BYTES_LIT("role")), BYTES_LIT("共同借款人")) &&
+            bytes_eq(proved_record_field(p, r, "role"), BYTES_LIT("共同借款人")) &&
+            id_numbers_match(voucher_recorded(r, BYTES_LIT("id_number")), number) &&
+            texts_compare_leniently(proved_record_field(p, r, "name"), bytes_str(d->name)) ==
+                TEXTS_SAME &&
+            was_recorded_with_contract(p, r))
+            return true;
+    return false;
+}
+
 /* Proposes the finding on a defendant's liability. Only a borrower gets a proposal: he owes what
  * was lent to him, unless he raises a further defence such as the statute of limitations. */
 static struct issue_outcome propose_liability_outcome(const struct inputs_for_deciding_issues *b,
@@ -396,7 +435,8 @@ static struct issue_outcome propose_liability_outcome(const struct inputs_for_de
         return undecided_outcome("系统未能读取该被告是否仅以所得遗产为限承担责任，请查阅起诉状");
     if (defendant_has_role(c, d, "guarantor")) return undecided_outcome("保证责任须由法官审查");
     if (!defendant_has_role(c, d, "borrower")) return undecided_outcome("其责任须由法官审查");
-    if (!is_borrower_in_contract(&b->evidence->proved, d) ||
+    const bool is_named = is_borrower_in_contract(&b->evidence->proved, d);
+    if ((!is_named && !is_co_borrower_since_signing(&b->evidence->proved, d)) ||
         party_differs_from_evidence(b->comparisons, d))
         return undecided_outcome("系统未能核实其为合同所载的借款人");
     if (dispute_defendant_answer(c, d)->further_defences.stance == DEFENCE_OBJECTS)
@@ -405,7 +445,8 @@ static struct issue_outcome propose_liability_outcome(const struct inputs_for_de
         if (c->issues[i].number <= TOPIC_DRAWDOWN && topics[i].result != RESULT_PROVED)
             return undecided_outcome("合同签订或借款发放尚未按原告主张认定");
     return (struct issue_outcome){OUTCOME_PROPOSED, RESULT_PROVED, LIABLE_DEBTOR,
-                                  "该被告是合同所载的借款人"};
+                                  is_named ? "该被告是合同所载的借款人"
+                                           : "该被告随合同记录为共同借款人，签约时通过身份核验"};
 }
 
 static struct issue_outcome determine_issue_outcome(const struct inputs_for_deciding_issues *b,

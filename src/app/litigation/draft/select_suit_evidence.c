@@ -18,6 +18,7 @@
 #include "app/litigation/screening_results.h"
 #include "app/loan/books_claim.h"
 #include "app/loan/loan_paper.h"
+#include "app/loan/party_classification.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/loan/verify_evidence.h"
 #include "base/heap_cleanup.h"
@@ -420,8 +421,12 @@ static enum gz_err add_signer_identity_check_to_evidence(struct evidence_selecti
     if (!person_is_relevant_to_suit(x->f, x->suit, number)) return GZ_OK;
     like.subject =
         loan_field_value(x->f, checks.passed != NULL ? checks.passed : first_check, "subject.name");
+    /* The contract's record names no co-borrower, so his own record says as what he signed. */
+    const struct voucher_record *signing[] = {checks.passed,
+                                              party_find_signing_co_borrower(x->f, number)};
     if (checks.passed != NULL)
-        TRY(add_record_printout_to_evidence(x, like, "签约身份核验记录", &checks.passed, 1));
+        TRY(add_record_printout_to_evidence(x, like, "签约身份核验记录", signing,
+                                            signing[1] != NULL ? 2 : 1));
     if (!checks.has_failure) return GZ_OK;
     size_t                                               n = 0, own = 0;
     DEFER(free_pointer_at) const struct voucher_record **rows =

@@ -62,8 +62,10 @@ static json_t *build_defendant_from_record(const struct loan_facts     *f,
          * there. */
         if (bytes_eq(loan_field_value(f, r, "name"), loan_field_value(f, r, "person.name")))
             json_object_del(d, "name");
-        json_t *proprietor = json_object();
+        json_t                     *proprietor = json_object();
+        const struct recorded_field number = party_find_operator_number(f, r);
         copy_person_fields(proprietor, f, r, "person.name");
+        json_member_set(proprietor, "id_number", loan_field_value(f, number.record, number.field));
         json_object_set_new(d, "operator", proprietor);
     }
     json_member_set(d, "phone", loan_field_value(f, r, "phone"));
