@@ -31,3 +31,16 @@ test('a repayment without a balance leaves the earlier comparison standing', () 
     notes: [expect.any(String), '此后的 1 笔还款未载明余额'],
   })
 })
+
+test('a difference in rounding is shown, and is no warning', () => {
+  const suit = { notes: [{}], claim: { cutoff: '2026-07-22' } }
+  const compare = (more) => {
+    const balance = { note: 'JJ-1', own: '9.00', ours: '9.01', at: '2026-07-21', ...more }
+    return compareWithBookedPrincipal({ balances: [balance], findings: [], suit })
+  }
+  expect(compare({ is_rounding: true })).toMatchObject({
+    tone: 'ok',
+    notes: [expect.any(String), '借据 JJ-1：账面 9.00，按合同计算 9.01，属舍入尾差'],
+  })
+  expect(compare({ ours: '11.00' }).word).toBe('本金与账面不一致')
+})

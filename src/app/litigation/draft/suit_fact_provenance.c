@@ -14,6 +14,7 @@
 #include "app/verify/report_fixing.h"
 #include "base/heap_cleanup.h"
 #include "base/time.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/json_value_parsers.h"
@@ -155,6 +156,11 @@ static enum gz_err add_provenance_of_defendants(const struct suit_field_provenan
         TRY(find_defendant_record(x->f, d, &r));
         (void)snprintf(at, sizeof at, "/defendants/%zu", i);
         TRY(add_provenance_of_suit_fields(x, at, party_origins, COUNT_OF(party_origins), r));
+        if (r == NULL || strcmp(party_role_and_type_of(x->f, r).kind, "trader") != 0) continue;
+        const struct recorded_field number = party_find_operator_number(x->f, r);
+        TRY(add_provenance_of_suit_field(
+            x, at, &(struct suit_field_source_in_record){"operator/id_number", number.field},
+            number.record));
     }
     return GZ_OK;
 }
@@ -372,15 +378,19 @@ static json_t *balance_comparison_json(const struct loan_facts *f, const struct 
     const struct voucher_record *r = loan_claim_source_record_of_entry(c, known);
     const struct bytes           as_of = loan_field_value(f, r, "balance.as_of");
     const struct bytes           principal = json_member_bytes(claimed, "principal");
-    struct money                 left;
-
-    json_t *calculated = money_decode(principal, &left) == GZ_OK
-                             ? json_of_money(money_of_fen(money_fen(left) + repaid_fen))
-                             : json_of_bytes(principal);
-    return json_pack("{s:o, s:o, s:o, s:o, s:o*}", "note", json_of_bytes(n->no), "own",
-                     json_of_bytes(loan_field_value(f, r, "balance")), "ours", calculated, "at",
-                     json_of_bytes(as_of.n > 0 ? as_of : loan_field_value(f, r, "occurred_at")),
-                     "repaid_since", since > 0 ? json_integer(since) : NULL);
+    const struct bytes           own = loan_field_value(f, r, "balance");
+    struct money                 left = {0}, booked = {0};
+    const bool                   is_sum = money_decode(principal, &left) == GZ_OK;
+    const int64_t                ours = money_fen(left) + repaid_fen;
+    const bool                   is_rounding = is_sum && money_decode(own, &booked) == GZ_OK &&
+                                               ours != money_fen(booked) &&
+                                               llabs(ours - money_fen(booked)) <= LOAN_LITTLE_FEN;
+    return JSON_OBJECT_OF(
+        PUT("note", n->no), PUT("own", own),
+        PUT("ours", is_sum ? json_of_money(money_of_fen(ours)) : json_of_bytes(principal)),
+        PUT("at", as_of.n > 0 ? as_of : loan_field_value(f, r, "occurred_at")),
+        PUT_IF(since > 0, "repaid_since", json_integer(since)),
+        PUT_IF(is_rounding, "is_rounding", json_true()));
 }
 
 enum gz_err suit_compare_principal_with_bank_books(const struct loan_facts *f, const json_t *suit,

@@ -13,6 +13,9 @@ export const lastInterestDay = (page: SuitPageData): string =>
     .toISOString()
     .slice(0, 10)
 
+const bothSums = ({ note, own, ours }: SuitPageData['balances'][number]): string =>
+  `借据 ${note}：账面 ${formatYuan(own)}，按合同计算 ${formatYuan(ours)}`
+
 /**
  * Compares the claim's principal with the bank's books, and says how complete the comparison was.
  */
@@ -33,12 +36,13 @@ export const compareWithBookedPrincipal = (
   // The booked balance may predate a repayment. A difference from such a balance counts only if the
   // pre-suit check reported it, because that check allows for later repayments.
   const finding = page.findings.find((f) => f.code === 'balance')
-  const differing = balances.filter((b) => b.own !== b.ours && (!b.repaid_since || finding))
+  const differing = balances.filter(
+    (b) => b.own !== b.ours && !b.is_rounding && (!b.repaid_since || finding),
+  )
+  const rounded = balances.filter((b) => b.is_rounding).map((b) => `${bothSums(b)}，属舍入尾差`)
   if (differing.length) {
     const decision = finding?.decision
-    const notes = differing.map(
-      (b) => `借据 ${b.note}：账面 ${formatYuan(b.own)}，按合同计算 ${formatYuan(b.ours)}`,
-    )
+    const notes = differing.map(bothSums)
     if (decision) notes.push(`选定按合同计算：${decision}`)
     return { tone: 'warn', word: '本金与账面不一致', notes }
   }
@@ -53,7 +57,7 @@ export const compareWithBookedPrincipal = (
     return {
       tone: 'wait',
       word: `${unbooked} 笔借据无账面余额可供核对`,
-      notes: ['其余借据的本金与最后记录的余额相同；利息、罚息、复利未核对'],
+      notes: ['其余借据的本金与最后记录的余额相同；利息、罚息、复利未核对', ...rounded],
     }
   // A balance from before the last interest day cannot reveal a later repayment that was never
   // recorded, so the result then names the date of the oldest balance.
@@ -66,11 +70,12 @@ export const compareWithBookedPrincipal = (
       notes: [
         '与该日的账面余额相符；此后的余额及利息、罚息、复利未核对',
         ...(since ? [`此后的 ${since} 笔还款未载明余额`] : []),
+        ...rounded,
       ],
     }
   return {
     tone: 'ok',
     word: '本金与账面余额一致',
-    notes: ['利息、罚息、复利由固证按合同计算，未与账面核对'],
+    notes: ['利息、罚息、复利由固证按合同计算，未与账面核对', ...rounded],
   }
 }
