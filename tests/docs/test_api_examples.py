@@ -1,44 +1,19 @@
 #!/usr/bin/env python3
 """Runs the complete examples of docs/api, as they are printed, against a bank and its courts."""
 import json
-import subprocess
-from pathlib import Path
 
-from markdown_it import MarkdownIt
-
-from support.consortium import PROGRAM, ROOT, Checks, Consortium
-from support.waiting import PATIENCE_S, until
-
-DEMO_PUSH_PORT, DEMO_COURT_PORT = "18084", "18085"
-
-
-def blocks(page, language):
-    tokens = MarkdownIt().parse((ROOT / "docs/api" / page).read_text("utf-8"))
-    return [token.content for token in tokens if token.type == "fence" and token.info == language]
-
-
-def prepare_checkout(consortium):
-    """A folder that looks like a source tree after `make run`."""
-    folder = consortium.folder / "checkout"
-    for name, target in {"build/guzheng": Path(PROGRAM), "var/demo": consortium.chain}.items():
-        (folder / name).parent.mkdir(parents=True)
-        (folder / name).symlink_to(target.resolve())
-    return folder
+from support.api_manuals import blocks, prepare_checkout, run_as_printed
+from support.consortium import Checks, Consortium
+from support.waiting import until
 
 
 def main():
     check = Checks()
     with Consortium() as consortium:
-        folder, court_port = prepare_checkout(consortium), consortium.base_port + 5
-
-        def shell(script):
-            script = script.replace(DEMO_PUSH_PORT, str(consortium.api_port))
-            script = script.replace(DEMO_COURT_PORT, str(court_port))
-            return subprocess.run(["bash", "-ec", script], cwd=folder, capture_output=True,
-                                  encoding="utf-8", timeout=PATIENCE_S, check=False)
+        folder = prepare_checkout(consortium)
 
         def follow(what, *steps):
-            done = shell("".join(steps))
+            done = run_as_printed(consortium, "".join(steps))
             check(what, steps and done.returncode == 0, done.stdout + done.stderr)
             return done.stdout
 
@@ -55,13 +30,14 @@ def main():
         result = (folder / "results/hkmx_20260305_1.csv.result.csv").read_text("utf-8")
         check("batch files: both rows are accepted", "accepted,接收 2\n" in result, result)
 
-        follow("push: the certificate and the receipt verify", *blocks("push.md", "sh"))
+        *repayment, _ = blocks("push.md", "sh")  # test_sample_loans.py follows the last
+        follow("push: the certificate and the receipt verify", *repayment)
         answer = json.loads((folder / "answer.json").read_text("utf-8"))
         check("push: the record is new", answer.get("result") == "accepted", answer)
 
         # The platform answers 503 until it trusts its clock.
         empty_dry_run = filing[0] + "call POST /v1/check application/x-ndjson /dev/null"
-        until(lambda: shell(empty_dry_run), lambda done: done.returncode == 0)
+        until(lambda: run_as_printed(consortium, empty_dry_run), lambda done: done.returncode == 0)
         said = follow("filing: the receipt verifies", *filing)
         check("filing: the dry run passes", '"result":"ready"' in said, said)
     check.finish()
