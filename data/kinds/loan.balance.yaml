@@ -4,7 +4,7 @@ label: 账面余额
 basis: contract
 legal_ground: 个人信息保护法第十三条第一款第二项 (订立、履行合同所必需)
 consent: none
-late_after: 3600
+late_after: 86400       # 从余额日结束时起算
 retention_days: 10950
 common: true
 fields:

@@ -6,8 +6,9 @@
 #pragma once
 
 static const char *const court_capabilities[] = {
-    "day_fields",       "responses", "settlement_plans", "small_files", "award_elements",
-    "due_by_complaint", "books"};
+    "day_fields",  "responses",      "settlement_plans",
+    "small_files", "award_elements", "due_by_complaint",
+    "books",       "scans"};
 
 /* The limits of POST /v1/files: the most files in one request, and the most bytes in each. */
 enum { COURT_SMALL_FILES_MAX = 128, COURT_SMALL_FILE_BYTES = 16 * 1024 };

@@ -211,6 +211,13 @@ static const struct filing_object_schema documents = {document_fields, COUNT_OF(
                                                       sizeof(struct filing_attached_document),
                                                       F(filing_attached_document, list_index)};
 
+static const struct filing_field_schema scan_fields[] = {
+    DIGEST_ROW("sm3", true, F(filing_scan, file_hash)),
+    DIGEST_ROW("certificate", true, F(filing_scan, certificate_hash)),
+};
+static const struct filing_object_schema scans = {
+    scan_fields, COUNT_OF(scan_fields), sizeof(struct filing_scan), F(filing_scan, list_index)};
+
 static const struct filing_field_schema evidence_fields[] = {
     {.name = "number",
      .kind = NUMBER,
@@ -230,6 +237,13 @@ static const struct filing_field_schema evidence_fields[] = {
      .max = FILING_RECORDS_MAX,
      .of = &records,
      .hint = "请列 1 至 1000 份存证证书的杂凑；没有的，不写这一项"},
+    {.name = "scans",
+     .kind = LIST,
+     .at = F(filing_evidence, scans),
+     .count_at = F(filing_evidence, scans_n),
+     .max = FILING_SCANS_MAX,
+     .of = &scans,
+     .hint = "请列 1 至 100 份扫描件；没有的，不写这一项"},
 };
 static const struct filing_object_schema evidence = {evidence_fields, COUNT_OF(evidence_fields),
                                                      sizeof(struct filing_evidence),

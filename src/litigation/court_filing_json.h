@@ -19,6 +19,7 @@ enum {
     FILING_REPLIES_MAX = 100,
     FILING_RESPONSES_MAX = 100,
     FILING_RECORDS_MAX = 1000, /* the most records in one item of evidence */
+    FILING_SCANS_MAX = 100,    /* the most scans that are bound into one */
 };
 
 struct json_node; /* defined in core/json_tree.h */
@@ -57,12 +58,17 @@ struct source_record_certificate_hash {
     struct filing_optional_sm3_hash certificate;
     size_t                          list_index;
 };
+struct filing_scan {
+    struct filing_optional_sm3_hash file_hash, certificate_hash;
+    size_t                          list_index;
+};
 struct filing_evidence {
     uint64_t                        number; /* the item's number in the evidence list; 0: missing */
     struct bytes                    name, source, proves;
     struct filing_optional_sm3_hash file_hash, certificate_hash;
-    size_t                          records_n;
+    size_t                          records_n, scans_n;
     const struct source_record_certificate_hash *records;
+    const struct filing_scan                    *scans;
     size_t                                       list_index;
 };
 struct filing_asset_to_freeze {

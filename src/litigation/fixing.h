@@ -4,6 +4,7 @@
  * tests/vectors/fixing.jsonl tests both. Pure. */
 #pragma once
 #include "base/buf.h"
+#include "base/bytes.h"
 #include "base/date.h"
 #include "base/time.h"
 
@@ -21,6 +22,14 @@ struct fixing {
     /* The document was generated for the suit from other records. Its recording delay is then the
      * longest delay of those records. */
     bool        is_made;
+    /* It was made by binding the scans of one paper, which dates from `happened`. */
+    bool        is_bound;
+    /* Of a binding: the day by which all its scans were recorded. Whoever lacks the scans sees an
+     * ordinary paper with this second day. */
+    struct date scans_fixed;
+    /* A day's closing balance exists only after the night's run, so it is on time until the end of
+     * the next day. */
+    bool        is_closing_balance;
     bool        is_self_signed; /* `fixed` is only the bank's own statement. */
     /* An import has made the record, or one of the document's source records, from a person's
      * sheets or scans. Such evidence is never called timely. */
@@ -29,21 +38,36 @@ struct fixing {
         /* Every source record was verified, and has both dates unless it is imported. */
         bool        is_checked;
         uint64_t    records, at_once;
-        struct date since; /* when the first of the document's source records was recorded */
-        int64_t     days;  /* the longest recording delay of any source record */
+        uint64_t    next_day; /* how many of `at_once` are closing balances of the day before */
+        struct date since;    /* when the first of the document's source records was recorded */
+        int64_t     days;     /* the longest recording delay of any source record */
     } basis;
 };
 
 /* Returns the moment at which the day ends in Beijing. The recording delay of an event without a
  * time of day counts from that moment, so that a record is called late only if it certainly is. */
 struct time fixing_latest_time(struct date day);
-/* Adds the recording delay of one source record to the statistics of the document that was
- * generated from it. If the record's delay is unknown, the document is marked as unchecked,
- * unless the record is imported: a sheet need not say when a plan was made. */
-void    add_source_record_to_delay_statistics(struct fixing *document, const struct fixing *record);
+bool        fixing_kind_is_closing_balance(struct bytes kind);
+
+enum exhibit_form {
+    EXHIBIT_PRINTED, /* a statement or a calculation */
+    EXHIBIT_BOUND,
+    EXHIBIT_BOUND_WITHOUT_SCANS, /* The reader has the scans' certificates, but not each file. */
+};
+struct exhibit_basis {
+    enum exhibit_form    form;
+    bool                 is_whole; /* The records are exactly those that the exhibit cites. */
+    const struct fixing *records;
+    size_t               records_n;
+};
+/* An exhibit is as timely as the records that it is made from, at the bank and at the court alike.
+ * `own` has the day on which the exhibit itself was recorded. */
+struct fixing fixing_of_exhibit(const struct fixing *own, const struct exhibit_basis *basis);
+
 bool    fixing_has_checked_basis(const struct fixing *f);
-/* Returns the recording delay in days, or a negative number if it is unknown. For a document made
- * for the suit, this is the longest delay of its source records. */
+/* Returns the recording delay in days: 0 if the record is on time, and a negative number if the
+ * delay is unknown. For a document made for the suit, this is the longest delay of its source
+ * records. */
 int64_t fixing_days(const struct fixing *f);
 /* Whether the evidence was recorded more than RECORDING_LATE_DAYS after the event (固定得很晚). */
 bool    recording_delay_is_late(const struct fixing *dates);

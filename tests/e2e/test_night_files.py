@@ -162,8 +162,8 @@ def check_suit(desk, staff, check):
           page["suit"]["contract"]["signed_on"] == str(SIGNED)
           and page["suit"]["notes"][0]["drawn_on"] == str(SIGNED), page["suit"])
     check("its evidence is known to be late", any(
-        item.get("happened") == str(SIGNED) and item["is_late"]
-        and item["fixing"].get("happened") == str(SIGNED) for item in page["evidence"]), page)
+        item["fixing"]["is_late"] and item["fixing"].get("happened") == str(SIGNED)
+        for item in page["evidence"]), page)
 
 
 def main():

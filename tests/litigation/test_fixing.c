@@ -24,6 +24,10 @@ static struct fixing fixing_of(const json_t *of)
     const json_t *basis = json_object_get(of, "basis");
     struct fixing f = {day_of(of, "happened"), day_of(of, "fixed"), .is_made = basis != NULL};
     f.is_imported = json_is_true(json_object_get(of, "is_imported"));
+    f.is_bound = json_is_true(json_object_get(of, "is_bound"));
+    f.is_closing_balance = json_is_true(json_object_get(of, "is_closing_balance"));
+    f.scans_fixed = day_of(of, "scans_fixed");
+    f.basis.next_day = (uint64_t)json_integer_value(json_object_get(basis, "next_day"));
     f.basis.is_checked = json_is_true(json_object_get(basis, "checked"));
     f.basis.records = (uint64_t)json_integer_value(json_object_get(basis, "records"));
     f.basis.at_once = (uint64_t)json_integer_value(json_object_get(basis, "at_once"));
@@ -57,34 +61,71 @@ static void the_words_are_those_of_the_vectors(void **)
     assert_true(n >= 15);
 }
 
+static const struct date june = {2026, 6, 8}, july = {2026, 7, 21}, december = {2026, 12, 22};
+
+/* An exhibit of December, made from two timely records and `third`. */
+static struct fixing exhibit_with(enum exhibit_form form, struct fixing third)
+{
+    const struct fixing records[] = {
+        {.happened = july, .fixed = july}, {.happened = june, .fixed = june}, third};
+    return fixing_of_exhibit(&(struct fixing){.fixed = december},
+                             &(struct exhibit_basis){form, true, records, COUNT_OF(records)});
+}
+
+static void assert_label(struct fixing f, const char *label, const char *tone)
+{
+    char words[DELAY_LABEL_SIZE];
+    assert_string_equal(recording_delay_short_label(&f, words), label);
+    assert_string_equal(recording_delay_status_colour(&f), tone);
+}
+
 static void a_paper_is_as_late_as_its_latest_record(void **)
 {
-    const struct date   june = {2026, 6, 8}, july = {2026, 7, 21}, december = {2026, 12, 22};
-    const struct fixing early[] = {{july, july, .is_made = false}, {june, june, .is_made = false}};
-    struct fixing       paper = {.fixed = december, .is_made = true, .basis.is_checked = true};
-    char                words[DELAY_LABEL_SIZE];
-    for (size_t i = 0; i < COUNT_OF(early); i++)
-        add_source_record_to_delay_statistics(&paper, &early[i]);
-    assert_string_equal(recording_delay_short_label(&paper, words), "原始记录当日存证");
+    const enum exhibit_form form = EXHIBIT_PRINTED;
+    const struct fixing     paper =
+                                exhibit_with(form, (struct fixing){.happened = july, .fixed = july}),
+                            late = exhibit_with(form,
+                                                (struct fixing){.happened = june, .fixed = december}),
+                            silent = exhibit_with(form, (struct fixing){.fixed = june}),
+                            imported =
+                                exhibit_with(form, (struct fixing){.fixed = june, .is_imported = true});
+    assert_label(paper, "原始记录当日存证", "ok");
     assert_int_equal(paper.basis.since.month, 6);
-
-    struct fixing late = paper, silent = paper, imported = paper;
-    add_source_record_to_delay_statistics(&late,
-                                          &(struct fixing){.happened = june, .fixed = december});
     /* One of three records was fixed half a year late. */
-    NEVER_SAYS("原始记录当日存证", assert_string_equal(recording_delay_short_label(&late, words),
-                                                       "原始记录存在延迟存证"));
+    NEVER_SAYS("原始记录当日存证", assert_label(late, "原始记录存在延迟存证", "warn"));
     assert_int_equal(fixing_days(&late), 197);
-    add_source_record_to_delay_statistics(&silent, &(struct fixing){.fixed = june});
     /* One record does not disclose its day. */
-    NEVER_SAYS("原始记录当日存证",
-               assert_string_equal(recording_delay_short_label(&silent, words), "原始记录未核对"));
+    NEVER_SAYS("原始记录当日存证", assert_label(silent, "原始记录未核对", "wait"));
     /* An imported plan has no day either, but it was checked. */
-    add_source_record_to_delay_statistics(&imported,
-                                          &(struct fixing){.fixed = june, .is_imported = true});
-    NEVER_SAYS("原始记录当日存证",
-               assert_string_equal(recording_delay_short_label(&imported, words), "含导入的记录"));
+    NEVER_SAYS("原始记录当日存证", assert_label(imported, "含导入的记录", "warn"));
     assert_true(fixing_days(&imported) < 0);
+}
+
+static void a_binding_is_timely_only_beside_its_dated_scans(void **)
+{
+    struct fixing       scan = {.happened = july, .fixed = july};
+    const struct fixing bare = exhibit_with(EXHIBIT_BOUND_WITHOUT_SCANS, scan);
+    assert_label(exhibit_with(EXHIBIT_BOUND, scan), "原始记录当日存证", "ok");
+    assert_label(bare, "合订本未附扫描件", "warn");
+    assert_true(date_is_same(bare.happened, june) && date_is_same(bare.scans_fixed, july) &&
+                date_is_same(bare.fixed, december));
+    assert_label(exhibit_with(EXHIBIT_BOUND, (struct fixing){.fixed = july}), "发生时间未载明",
+                 "warn");
+    scan.is_self_signed = true;
+    assert_label(exhibit_with(EXHIBIT_BOUND, scan), "自行存证", "wait");
+    scan.is_imported = true;
+    assert_label(exhibit_with(EXHIBIT_BOUND, scan), "事后导入", "warn");
+}
+
+static void a_closing_balance_is_on_time_the_next_day(void **)
+{
+    struct fixing balance = {.happened = june, .fixed = {2026, 6, 9}, .is_closing_balance = true};
+    assert_label(exhibit_with(EXHIBIT_PRINTED, balance), "原始记录按时存证", "ok");
+    balance.fixed.day++;
+    /* A balance was fixed on the second day. */
+    NEVER_SAYS("原始记录按时存证", assert_label(exhibit_with(EXHIBIT_PRINTED, balance),
+                                                "原始记录存在延迟存证", "wait"));
+    NEVER_SAYS("次日存证", assert_label(balance, "延迟 2 天存证", "wait"));
 }
 
 static void few_records_are_cited_by_number(void **)
@@ -140,6 +181,8 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_words_are_those_of_the_vectors),
         cmocka_unit_test(a_paper_is_as_late_as_its_latest_record),
+        cmocka_unit_test(a_binding_is_timely_only_beside_its_dated_scans),
+        cmocka_unit_test(a_closing_balance_is_on_time_the_next_day),
         cmocka_unit_test(few_records_are_cited_by_number),
         cmocka_unit_test(records_of_other_matters_are_cited_by_number),
         cmocka_unit_test(many_records_are_cited_by_place),

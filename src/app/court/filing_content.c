@@ -36,13 +36,18 @@ static void decode_and_add_party(struct filing_content *l, const json_t *stored)
 
 static void decode_and_add_evidence_item(struct filing_content *l, const json_t *stored)
 {
-    const struct filed_evidence_item item = {.number = json_member_int(stored, "number"),
-                                             .name = json_member_str(stored, "name"),
-                                             .source = json_member_str(stored, "source"),
-                                             .proves = json_member_str(stored, "proves"),
-                                             .sm3 = json_member_str(stored, "sm3"),
-                                             .certificate = json_member_str(stored, "certificate"),
-                                             .records = json_object_get(stored, "records")};
+    struct filed_evidence_item item = {.number = json_member_int(stored, "number"),
+                                       .name = json_member_str(stored, "name"),
+                                       .source = json_member_str(stored, "source"),
+                                       .proves = json_member_str(stored, "proves"),
+                                       .sm3 = json_member_str(stored, "sm3"),
+                                       .certificate = json_member_str(stored, "certificate"),
+                                       .records = json_object_get(stored, "records")};
+    JSON_EACH(one, json_object_get(stored, "scans")) {
+        const struct filed_scan scan = {json_member_str(one, "sm3"),
+                                        json_member_str(one, "certificate")};
+        POOL_APPEND(&l->pool, item.scans, &scan);
+    }
     POOL_APPEND(&l->pool, l->evidence, &item);
 }
 

@@ -27,11 +27,19 @@ struct filed_documents {
 };
 struct filed_document filed_document_decode(const json_t *stored);
 
+struct filed_scan {
+    const char *sm3, *certificate;
+};
+
 /* An item of the plaintiff's evidence. Files are identified by their SM3 in hex. */
 struct filed_evidence_item {
     int64_t       number;
     const char   *name, *source, *proves, *sm3, *certificate;
     const json_t *records; /* the evidence certificates of the chain records that this item cites */
+    struct {
+        struct filed_scan *all;
+        size_t             n;
+    } scans; /* those that were bound into this item */
 };
 
 /* An asset that the plaintiff asks the court to preserve (freeze). */

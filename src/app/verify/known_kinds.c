@@ -2,6 +2,7 @@
 
 #include <pthread.h>
 
+#include "base/beijing.h"
 #include "intake/built_in.h"
 #include "intake/item_value.h"
 #include "intake/kind_file.h"
@@ -84,6 +85,14 @@ bool report_occurred_on(const struct verify_report *r, struct date *out)
     return false;
 }
 
+/* A closing balance counts from the end of its day, whatever time it states. */
+static bool occurred_before(const struct verify_report *r, struct time limit)
+{
+    if (time_cmp(r->occurred_at, limit) >= 0) return false;
+    return !fixing_kind_is_closing_balance(r->entry.kind) ||
+           time_cmp(fixing_latest_time(date_in_beijing(r->occurred_at)), limit) < 0;
+}
+
 enum lateness report_lateness(const struct verify_report *r, uint64_t *late_after_s)
 {
     if (!r->has_entry || r->proven_time == 0 || r->quorum_time > INT64_MAX / 1000)
@@ -95,7 +104,7 @@ enum lateness report_lateness(const struct verify_report *r, uint64_t *late_afte
     struct date day;
     const bool  is_late =
         time_cmp(r->entry.recorded_at, limit) < 0 ||
-        (r->has_occurred_at && time_cmp(r->occurred_at, limit) < 0) ||
+        (r->has_occurred_at && occurred_before(r, limit)) ||
         (report_occurred_on(r, &day) && time_cmp(fixing_latest_time(day), limit) < 0);
     *late_after_s = k->late_after_s;
     return is_late ? LATENESS_LATE : LATENESS_IN_TIME;

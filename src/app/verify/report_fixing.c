@@ -4,6 +4,7 @@
 #include "app/verify/known_kinds.h"
 #include "base/beijing.h"
 #include "core/self_signed.h"
+#include "host/json_object_builder.h"
 #include "host/json_type_conversions.h"
 #include "litigation/import_source.h"
 
@@ -37,6 +38,7 @@ struct fixing report_fixing(const struct verify_report *r)
     /* An exhibit that cites no records is an existing document, which staff have uploaded. */
     f.is_made = is_record_kind_suit_exhibit(r->entry.kind) && !discloses(r, "records_n", "\"0\"");
     f.is_imported = discloses(r, "source_system", "\"" IMPORT_SOURCE_SYSTEM "\"");
+    f.is_closing_balance = fixing_kind_is_closing_balance(r->entry.kind);
     if (r->has_occurred_at && !f.is_made && r->occurred_at.s < (int64_t)year_9999_s)
         f.happened = date_in_beijing(r->occurred_at);
     struct date day;
@@ -44,35 +46,46 @@ struct fixing report_fixing(const struct verify_report *r)
     return f;
 }
 
+static json_t *basis_to_json(const struct fixing *f)
+{
+    return JSON_OBJECT_OF(
+        PUT_IF_ANY("since", json_of_date_unless_unset(f->basis.since)),
+        PUT("records", f->basis.records), PUT("at_once", f->basis.at_once),
+        PUT_IF(f->basis.next_day > 0, "next_day", f->basis.next_day), PUT("days", f->basis.days),
+        PUT("checked", (bool)(f->fixed.year != 0 && fixing_has_checked_basis(f))));
+}
+
 json_t *recording_delay_to_json(const struct fixing *f)
 {
-    char    label[DELAY_LABEL_SIZE];
-    json_t *basis = NULL;
-    if (f->is_made)
-        basis = json_pack("{s:o*, s:I, s:I, s:I, s:b}", "since",
-                          json_of_date_unless_unset(f->basis.since), "records",
-                          (json_int_t)f->basis.records, "at_once", (json_int_t)f->basis.at_once,
-                          "days", (json_int_t)f->basis.days, "checked",
-                          f->fixed.year != 0 && fixing_has_checked_basis(f));
-    return json_pack(
-        "{s:o*, s:o*, s:o*, s:s, s:s, s:b, s:o*, s:o*}", "happened",
-        json_of_date_unless_unset(f->happened), "fixed", json_of_date_unless_unset(f->fixed),
-        "basis", basis, "short", recording_delay_short_label(f, label), "tone",
-        recording_delay_status_colour(f), "is_late", recording_delay_is_late(f), "is_self_signed",
-        f->is_self_signed ? json_true() : NULL, "is_imported", f->is_imported ? json_true() : NULL);
+    char label[DELAY_LABEL_SIZE];
+    return JSON_OBJECT_OF(PUT_IF_ANY("happened", json_of_date_unless_unset(f->happened)),
+                          PUT_IF_ANY("fixed", json_of_date_unless_unset(f->fixed)),
+                          PUT_IF_ANY("scans_fixed", json_of_date_unless_unset(f->scans_fixed)),
+                          PUT_IF_ANY("basis", f->is_made ? basis_to_json(f) : NULL),
+                          PUT("short", recording_delay_short_label(f, label)),
+                          PUT("tone", recording_delay_status_colour(f)),
+                          PUT("is_late", recording_delay_is_late(f)),
+                          PUT_IF(f->is_bound, "is_bound", json_true()),
+                          PUT_IF(f->is_closing_balance, "is_closing_balance", json_true()),
+                          PUT_IF(f->is_self_signed, "is_self_signed", json_true()),
+                          PUT_IF(f->is_imported, "is_imported", json_true()));
 }
 
 struct fixing recording_delay_from_json(const json_t *json)
 {
     const json_t *basis = json_object_get(json, "basis");
     struct fixing f = {.is_made = basis != NULL,
+                       .is_bound = json_member_bool(json, "is_bound"),
+                       .is_closing_balance = json_member_bool(json, "is_closing_balance"),
                        .is_imported = json_member_bool(json, "is_imported")};
+    (void)!date_decode(json_member_bytes(json, "scans_fixed"), &f.scans_fixed);
     (void)!date_decode(json_member_bytes(json, "happened"), &f.happened);
     (void)!date_decode(json_member_bytes(json, "fixed"), &f.fixed);
     (void)!date_decode(json_member_bytes(basis, "since"), &f.basis.since);
     f.basis.is_checked = json_member_bool(basis, "checked");
     f.basis.records = (uint64_t)json_member_int(basis, "records");
     f.basis.at_once = (uint64_t)json_member_int(basis, "at_once");
+    f.basis.next_day = (uint64_t)json_member_int(basis, "next_day");
     f.basis.days = json_member_int(basis, "days");
     return f;
 }

@@ -21,7 +21,7 @@ CHINA = timezone(timedelta(hours=8))
 NAME = "court.test"
 POLICY = {"version": 1, "courts": [],
           "capabilities": ["day_fields", "responses", "settlement_plans", "small_files",
-                           "award_elements", "due_by_complaint", "books"],
+                           "award_elements", "due_by_complaint", "books", "scans"],
           "limits": {"batch_lines": 3, "batch_bytes": 1 << 24, "chunk_bytes": 1 << 16,
                      "parallel_requests": 6}}
 FAULTS = {"drop_request", "drop_answer", "busy", "unavailable", "defects", "wrong_receipt"}

@@ -17,11 +17,24 @@ export interface EvidenceRecordingDates {
   is_self_signed?: boolean
   /** The record, or one of a document's source records, was imported from sheets or scans. */
   is_imported?: boolean
+  /** A day's closing balance is on time until the end of the next day. */
+  is_closing_balance?: boolean
+  /** The document binds the scans of one paper, which `basis` summarises. */
+  is_bound?: boolean
+  /** Of a binding: the day by which its scans were recorded. Without `basis`, they are missing. */
+  scans_fixed?: string
   /**
    * Set only for a document that the bank generated for a lawsuit from earlier records. It
    * summarises those source records, including their longest recording delay.
    */
-  basis?: { since?: string; records: number; at_once: number; days: number; checked: boolean }
+  basis?: {
+    since?: string
+    records: number
+    at_once: number
+    next_day?: number
+    days: number
+    checked: boolean
+  }
 }
 
 export const SELF_SIGNED_LABEL = '本行自行存证，未经第三方见证'
@@ -46,8 +59,12 @@ export const recordingDelayDays = (dates: EvidenceRecordingDates): number => {
   if (!dates.fixed || lacksCheckedBasis(dates)) return -1
   const mayBeUndated = dates.is_imported && dates.basis?.days === 0
   if (dates.basis) return mayBeUndated ? -1 : dates.basis.days
-  return dates.happened ? daysBetween(dates.happened, dates.fixed) : -1
+  const days = dates.happened ? daysBetween(dates.happened, dates.fixed) : -1
+  return dates.is_closing_balance && days === 1 ? 0 : days
 }
+/** Whether the document did not exist before the suit. Bound scans show a paper that did. */
+export const isMadeForSuit = (dates?: EvidenceRecordingDates): boolean =>
+  !!dates?.basis && !dates.is_bound
 /** Whether the evidence was recorded unusually late. */
 export const isRecordedLate = (dates: EvidenceRecordingDates): boolean =>
   recordingDelayDays(dates) > LATE_DAYS
@@ -57,9 +74,12 @@ const recordingDelayLabel = (dates: EvidenceRecordingDates, delayDays: number): 
   if (lacksCheckedBasis(dates)) return '原始记录未核对'
   if (dates.is_imported) return dates.basis ? '含导入的记录' : '事后导入'
   if (dates.is_self_signed && delayDays === 0) return '自行存证'
-  if (dates.basis) return delayDays === 0 ? '原始记录当日存证' : '原始记录存在延迟存证'
+  if (dates.basis && delayDays !== 0) return '原始记录存在延迟存证'
+  if (dates.basis) return dates.basis.next_day ? '原始记录按时存证' : '原始记录当日存证'
   if (!dates.happened) return '发生时间未载明'
-  return delayDays < 0 ? '发生日期存疑' : delayDays === 0 ? '当日存证' : `延迟 ${delayDays} 天存证`
+  if (delayDays < 0) return '发生日期存疑'
+  if (delayDays === 0) return dates.happened === dates.fixed ? '当日存证' : '次日存证'
+  return dates.scans_fixed ? '合订本未附扫描件' : `延迟 ${delayDays} 天存证`
 }
 
 /**
@@ -82,6 +102,8 @@ const describeSourceRecordDelay = (dates: EvidenceRecordingDates, delayDays: num
   if (!basis || lacksCheckedBasis(dates)) return '所依据的原始记录未核对。'
   if (dates.is_imported) return `所依据的 ${basis.records} 条记录含事后导入的记录${UNPROVED}`
   const all = `所依据的 ${basis.records} 条原始记录`
+  if (delayDays === 0 && basis.next_day)
+    return `${all}均按时存证，其中 ${basis.next_day} 条日终余额于次日存证。`
   if (delayDays === 0) return `${all}均于发生当日存证。`
   const late = basis.records - basis.at_once
   return `${all}中，${late} 条延迟存证，最长延迟 ${delayDays} 天；无法证明存证前是否改动。`
@@ -90,11 +112,22 @@ const describeSourceRecordDelay = (dates: EvidenceRecordingDates, delayDays: num
 const describeDates = (dates: EvidenceRecordingDates): string => {
   if (!dates.fixed) return '该材料未存证，其形成时间和是否改动需以其他方式证明。'
   const days = recordingDelayDays(dates)
-  if (dates.basis)
-    return `为起诉制作，${longDate(dates.fixed)}存证。${describeSourceRecordDelay(dates, days)}`
+  if (dates.basis) {
+    const made =
+      dates.is_bound && dates.happened
+        ? `${longDate(dates.happened)}形成，${longDate(dates.fixed)}合订并`
+        : `为起诉制作，${longDate(dates.fixed)}`
+    return `${made}存证。${describeSourceRecordDelay(dates, days)}`
+  }
   if (!dates.happened) return `发生时间未载明。${longDate(dates.fixed)}存证${UNPROVED}`
   if (days < 0) return `所载发生日期晚于存证日期。${longDate(dates.fixed)}存证${UNPROVED}`
-  if (days === 0) return `${longDate(dates.happened)}形成，当日存证。`
+  if (dates.happened === dates.fixed) return `${longDate(dates.happened)}形成，当日存证。`
+  if (days === 0) return `${longDate(dates.happened)}的日终余额，于次日按时存证。`
+  if (dates.scans_fixed)
+    return (
+      `${longDate(dates.happened)}形成，扫描件于${longDate(dates.scans_fixed)}存证，` +
+      `合订本于${longDate(dates.fixed)}存证；未附扫描件，无法证明合订前是否改动。`
+    )
   const isSameYear = dates.happened.slice(0, 4) === dates.fixed.slice(0, 4)
   const day = isSameYear ? monthDay(dates.fixed) : longDate(dates.fixed)
   return `${longDate(dates.happened)}形成，延迟 ${days} 天，于${day}存证${UNPROVED}`
@@ -107,13 +140,15 @@ const describeDates = (dates: EvidenceRecordingDates): string => {
 export const describeRecordingDelay = (dates: EvidenceRecordingDates): string =>
   describeDates(dates) + (dates.is_self_signed ? `${SELF_SIGNED_LABEL}。` : '')
 
-const dayInBeijing = (ms: number): string | undefined => {
+export const dayInBeijing = (ms: number): string | undefined => {
   const day = new Date(ms + 8 * 3600_000)
   return day.getUTCFullYear() <= 9999 ? day.toISOString().slice(0, 10) : undefined
 }
 
 /** Today's date in Beijing by this device's clock, for pages that have no session. */
 export const todayInBeijing = (): string => dayInBeijing(Date.now())!
+
+export const isClosingBalance = (entry: Report['entry']) => entry?.kind === 'loan.balance'
 
 /** Whether an exhibit only joins the scans of one paper, which is older than the suit. */
 export const isBindingOfScans = ({ entry, disclosed }: Pick<Report, 'entry' | 'disclosed'>) =>
@@ -134,9 +169,10 @@ export const recordingDatesFromReport = ({
     return { fixed, basis: { records: 0, at_once: 0, days: 0, checked: false } }
   const { occurred_at: at, occurred_on: on } = disclosed
   const is_imported = disclosed.source_system === IMPORT_SOURCE_SYSTEM || undefined
-  if (typeof at === 'string') return { fixed, is_imported, happened: dayInBeijing(Date.parse(at)) }
+  const dates = { fixed, is_imported, is_closing_balance: isClosingBalance(entry) || undefined }
+  if (typeof at === 'string') return { ...dates, happened: dayInBeijing(Date.parse(at)) }
   const isDay = typeof on === 'string' && /^\d{4}-\d\d-\d\d$/.test(on) && !isNaN(Date.parse(on))
-  return { fixed, is_imported, happened: isDay ? on : undefined }
+  return { ...dates, happened: isDay ? on : undefined }
 }
 
 /** Returns the date range, including today, that all evidence timelines in a list share. */

@@ -486,6 +486,8 @@ const en: typeof zh = {
     const days = recordingDelayDays(e)
     if (e.basis) return `Made for a suit, fixed on ${e.fixed}. Its records were not checked.`
     if (!e.happened) return `When it happened is not disclosed. Fixed on ${e.fixed}. ${unproved}`
+    if (days === 0 && e.happened !== e.fixed)
+      return `It is the closing balance of ${e.happened}, and was fixed on time the next day.`
     if (days === 0) return `It happened on ${e.happened} and was fixed that day.`
     return `Said to have happened on ${e.happened}, but fixed on ${e.fixed}. ${unproved}`
   },

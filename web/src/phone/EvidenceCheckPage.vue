@@ -8,6 +8,8 @@ import {
   recordingDatesFromReport,
   describeRecordingDelay,
   recordingDelayBadge,
+  isBindingOfScans,
+  isMadeForSuit,
 } from '../common/recording-time'
 import { longDate } from '../common/format'
 import { useLoad } from '../common/use-load'
@@ -84,6 +86,7 @@ const recordingDates = computed(() => {
   const fromServer = data.value?.item.fixing
   if (report.value?.result !== 'valid') return fromServer
   const fromCertificate = recordingDatesFromReport(report.value)
+  if (isBindingOfScans(report.value)) return { ...fromServer, ...fromCertificate }
   return fromCertificate.basis && fromServer?.basis
     ? { ...fromCertificate, basis: fromServer.basis }
     : fromCertificate
@@ -101,7 +104,9 @@ const verdict = computed(() => {
   if (isSigned && !recordingDates.value?.basis)
     return isAtOnce.value ? '签好以后没有改过' : '签好以后有没有改过，不能证明'
   if (isAtOnce.value) return '存证以后没有改过'
-  return recordingDates.value?.basis ? '这是银行为起诉制作的材料' : '存证以前有没有改过，不能证明'
+  return isMadeForSuit(recordingDates.value)
+    ? '这是银行为起诉制作的材料'
+    : '存证以前有没有改过，不能证明'
 })
 </script>
 

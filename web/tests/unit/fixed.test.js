@@ -10,7 +10,9 @@ import {
 } from '../../src/common/recording-time'
 import { recordingDelayMsIfLate } from '../../src/open/verify/report_summary'
 
-vi.mock('virtual:verifier-texts', () => ({ kinds: { 'loan.notice': { lateAfter: 3600 } } }))
+vi.mock('virtual:verifier-texts', () => ({
+  kinds: { 'loan.notice': { lateAfter: 3600 }, 'loan.balance': { lateAfter: 86400 } },
+}))
 
 test('the words of lateness are those of tests/vectors/fixing.jsonl', () => {
   const vectors = new URL('../../../tests/vectors/fixing.jsonl', import.meta.url)
@@ -58,6 +60,24 @@ test('a record with a day alone is late from the end of that day', () => {
   })
   expect(recordingDelayMsIfLate(report('2026-03-01'))).toBeUndefined()
   expect(recordingDelayMsIfLate(report('2026-02-28'))).toBe((24.5 * 3600 + 1) * 1000)
+})
+
+test('a closing balance is on time until the end of the next day', () => {
+  const occurred_at = '2026-02-28T18:00:00+08:00'
+  const report = (recorded_at) => ({
+    entry: { kind: 'loan.balance', recorded_at },
+    times: {
+      lag_recorded_ms: 0,
+      lag_occurred_ms: Date.parse(recorded_at) - Date.parse(occurred_at),
+    },
+    disclosed: { occurred_at },
+    proven_time: Date.parse(recorded_at) / 1000,
+  })
+  const [last, late] = ['2026-03-01T23:59:00+08:00', '2026-03-02T00:01:00+08:00'].map(report)
+  expect(recordingDelayMsIfLate(last)).toBeUndefined()
+  expect(recordingDelayBadge(recordingDatesFromReport(last)).short).toBe('次日存证')
+  expect(recordingDelayMsIfLate(late)).toBeDefined()
+  expect(recordingDelayBadge(recordingDatesFromReport(late)).short).toBe('延迟 2 天存证')
 })
 
 test('the time axis spans all known days and today', () => {

@@ -151,8 +151,9 @@ static void describe_what_exhibit_proves(const struct dispute_exhibit *x,
         return;
     }
     if (f->is_made && fixing_days(f) == 0)
-        ADD_PHRASE(out.proved, "%s所依据的 %llu 条原始记录自发生当日存证后未改动", name,
-                   (unsigned long long)f->basis.records);
+        ADD_PHRASE(out.proved, "%s所依据的 %llu 条原始记录自%s存证后未改动", name,
+                   (unsigned long long)f->basis.records,
+                   f->basis.next_day > 0 ? "按时" : "发生当日");
     else ADD_PHRASE(out.proved, "%s自%s存证后未改动", name, date_in_chinese(f->fixed).text);
     if (f->is_imported)
         ADD_PHRASE(out.unproved, "%s中事后导入的内容是否与原件、原始账目一致", name);

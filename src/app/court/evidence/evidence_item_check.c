@@ -1,9 +1,14 @@
 #include "app/court/evidence/evidence_item_check.h"
 
+#include <stdio.h>
+#include <stdlib.h>
+
 #include "app/loan/loan_paper.h"
 #include "app/verify/known_kinds.h"
 #include "app/verify/report_fixing.h"
+#include "base/heap_cleanup.h"
 #include "base/text.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/exhibit_source_citation.h"
@@ -69,15 +74,54 @@ static json_t *certified_record_id_json(const struct verified_certificate *c)
 
 /* --- verifying the bank records that an exhibit cites as its sources -------------------------- */
 
-static json_t *cited_record_json(const struct verified_certificate *c)
+/* What the exhibit's delay needs to know of a cited record. */
+struct cited_source {
+    char          id[ENTRY_ID_SIZE + 1], corrects[ENTRY_ID_SIZE + 1];
+    uint64_t      seq;
+    bool          is_scan, is_correction, has_file;
+    struct fixing dates;
+};
+
+static struct cited_source cited_source_of(const struct verified_certificate *c)
 {
-    const struct fixing       f = report_fixing(&c->report);
-    DEFER(json_unref) json_t *days =
-        evidence_result_proves_unaltered(c->result) ? recording_delay_to_json(&f) : NULL;
-    json_t *record = json_pack(
-        "{s:s, s:o*, s:O*, s:O*, s:o*}", "result", evidence_result_name(c->result), "id",
-        certified_record_id_json(c), "happened", json_object_get(days, "happened"), "fixed",
-        json_object_get(days, "fixed"), "is_imported", f.is_imported ? json_true() : NULL);
+    const struct entry *e = &c->report.entry;
+    struct cited_source s = {0};
+    if (!evidence_result_proves_unaltered(c->result)) return s;
+    (void)snprintf(s.id, sizeof s.id, "%.*s", (int)e->id.n, (const char *)e->id.p);
+    if (e->supersedes.n > 0)
+        (void)snprintf(s.corrects, sizeof s.corrects, "%.*s", (int)e->supersedes.n,
+                       (const char *)e->supersedes.p);
+    s.seq = e->seq;
+    s.is_scan = bytes_eq(e->kind, BYTES_LIT(LOAN_PAPER_KIND));
+    s.is_correction = bytes_eq(e->kind, BYTES_LIT("evidence.correction"));
+    s.dates = report_fixing(&c->report);
+    return s;
+}
+
+/* Returns the index of the verified record with this evidence number, or n. */
+static size_t find_source(const struct cited_source *sources, size_t n, struct bytes id)
+{
+    size_t i = 0;
+    while (i < n && (id.n == 0 || !bytes_eq(bytes_str(sources[i].id), id))) i++;
+    return i;
+}
+
+static bool repeats_earlier_source(const struct cited_source *sources, size_t at)
+{
+    for (size_t i = 0; i < at; i++)
+        if (sources[i].seq == sources[at].seq) return true;
+    return false;
+}
+
+static json_t *cited_record_json(const struct verified_certificate *c, const struct fixing *f)
+{
+    json_t *record =
+        JSON_OBJECT_OF(PUT("result", evidence_result_name(c->result)),
+                       PUT_IF_ANY("id", certified_record_id_json(c)),
+                       PUT_IF_ANY("happened", json_of_date_unless_unset(f->happened)),
+                       PUT_IF_ANY("fixed", json_of_date_unless_unset(f->fixed)),
+                       PUT_IF(f->is_closing_balance, "is_closing_balance", json_true()),
+                       PUT_IF(f->is_imported, "is_imported", json_true()));
     (void)json_object_update_new(record, record_shown_in_certificate_json(c));
     return record;
 }
@@ -93,40 +137,46 @@ static bool exhibit_cites_record(const struct entry *exhibit, struct bytes citat
            exhibit_citation_includes_record(citation, (struct cited_record){e->id, seq});
 }
 
-static const json_t *find_record_by_field(const json_t *records, const char *field,
-                                          const json_t *value)
+/* A correction's delay is counted from the event that it corrects. */
+static struct fixing dates_of_source(const struct cited_source *sources, size_t n, size_t at)
 {
-    for (size_t i = 0; value != NULL && i < json_array_size(records); i++)
-        if (json_equal(json_object_get(json_array_get(records, i), field), value))
-            return json_array_get(records, i);
-    return NULL;
+    struct fixing f = sources[at].dates;
+    if (!sources[at].is_correction) return f;
+    const size_t event = find_source(sources, n, bytes_str(sources[at].corrects));
+    f.happened = event < n ? sources[event].dates.happened : (struct date){0};
+    f.is_closing_balance = event < n && sources[event].dates.is_closing_balance;
+    return f;
 }
 
-/* Adds a cited bank record's recording delay (the time from its event until it was put on the
- * chain) to the exhibit's statistics. A correction's delay is counted from the original event. */
-static void add_cited_record_to_delay_statistics(const json_t                  *record,
-                                                 struct verified_evidence_item *item)
+/* A scan that differs from its record fails the exhibit, as a record does. */
+static enum gz_err verify_scans(struct evidence_verifier *g, const struct court_filer *filer,
+                                const struct submitted_evidence_item *submitted,
+                                struct cited_source *sources, struct verified_evidence_item *item)
 {
-    const bool is_correction =
-        bytes_eq(json_string_member_bytes(record, "kind"), BYTES_LIT("evidence.correction"));
-    const json_t *event = is_correction ? find_record_by_field(item->records, "id",
-                                                               json_object_get(record, "corrects"))
-                                        : record;
-    struct fixing f = recording_delay_from_json(record);
-    f.happened = recording_delay_from_json(event).happened;
-    add_source_record_to_delay_statistics(&item->recording_delay, &f);
-    if (is_correction && fixing_days(&f) > 0 && item->result < GATE_LATE) item->result = GATE_LATE;
+    for (size_t i = 0; i < submitted->scans_n; i++) {
+        DEFER(verified_certificate_fini) struct verified_certificate c = {0};
+        const struct submitted_scan                                 *scan = &submitted->scans[i];
+        TRY(evidence_verifier_check_file(g, filer, &scan->file, &scan->certificate, &c));
+        if (c.result > item->result) item->result = c.result;
+        if (!evidence_result_proves_unaltered(c.result)) continue;
+        const size_t at = find_source(sources, submitted->records_n, c.report.entry.id);
+        if (at == submitted->records_n) continue;
+        sources[at].has_file = true;
+        TRY(json_put(json_array_get(item->records, at), "scan", json_of_hash(scan->file.sm3)));
+    }
+    return GZ_OK;
 }
 
-/* A contract is older than the suit, although its scans were bound for it. It has the day that
- * they state, but is proved unaltered only since the binding. */
-static void date_binding_by_its_scans(struct verified_evidence_item *item)
+/* Only its sources can show that a binding is more than a paper made for the suit. */
+static enum exhibit_form form_of_binding(const struct cited_source *sources, size_t n)
 {
-    const json_t *scan = json_array_get(item->records, 0);
-    if (!bytes_eq(json_string_member_bytes(scan, "kind"), BYTES_LIT(LOAN_PAPER_KIND))) return;
-    item->recording_delay = (struct fixing){.happened = recording_delay_from_json(scan).happened,
-                                            .fixed = item->recording_delay.fixed,
-                                            .is_imported = item->recording_delay.is_imported};
+    enum exhibit_form form = EXHIBIT_BOUND;
+    for (size_t i = 0; i < n; i++) {
+        if (sources[i].is_correction) continue;
+        if (!sources[i].is_scan) return EXHIBIT_PRINTED;
+        if (!sources[i].has_file) form = EXHIBIT_BOUND_WITHOUT_SCANS;
+    }
+    return form;
 }
 
 /* Verifies the records that an exhibit cites. They count as fully checked only if the submitted
@@ -137,31 +187,38 @@ static enum gz_err verify_cited_records(struct evidence_verifier             *g,
                                         const struct submitted_evidence_item *submitted,
                                         struct verified_evidence_item        *item)
 {
-    const struct verify_report *paper = &item->certificate.report;
-    DEFER(json_unref) json_t   *fields = disclosed_fields_json(paper);
-    uint64_t                    cited_n = 0;
+    const struct verify_report                 *paper = &item->certificate.report;
+    const size_t                                n = submitted->records_n;
+    DEFER(json_unref) json_t                   *fields = disclosed_fields_json(paper);
+    DEFER(free_pointer_at) struct cited_source *sources = calloc(n + 1, sizeof *sources);
+    DEFER(free_pointer_at) struct fixing       *dates = calloc(n + 1, sizeof *dates);
+    uint64_t                                    cited_n = 0;
+    if (sources == NULL || dates == NULL) return GZ_MEMORY;
     (void)!text_to_u64(json_string_member_bytes(fields, "records_n"), UINT64_MAX, &cited_n);
-    const bool is_binding =
-        is_record_kind_suit_exhibit(paper->entry.kind) &&
-        bytes_eq(json_string_member_bytes(fields, "title"), BYTES_LIT(LOAN_PAPER_BINDING));
-    /* Only its scans can show that a binding is more than a paper made for the suit. */
-    item->recording_delay.is_made |= is_binding && item->recording_delay.fixed.year != 0;
-    bool is_whole = item->recording_delay.is_made && cited_n == submitted->records_n;
-    for (size_t i = 0; i < submitted->records_n; i++) {
+    const struct bytes citation = json_string_member_bytes(fields, "records");
+    bool               is_whole = cited_n == n;
+    for (size_t i = 0; i < n; i++) {
         DEFER(verified_certificate_fini) struct verified_certificate c = {0};
         TRY(evidence_verifier_check_file(g, filer, NULL, &submitted->records[i], &c));
-        DEFER(json_unref) json_t *record = cited_record_json(&c);
-        is_whole =
-            is_whole &&
-            exhibit_cites_record(&paper->entry, json_string_member_bytes(fields, "records"), &c) &&
-            find_record_by_field(item->records, "seq", json_object_get(record, "seq")) == NULL;
+        sources[i] = cited_source_of(&c);
+        is_whole = is_whole && exhibit_cites_record(&paper->entry, citation, &c) &&
+                   !repeats_earlier_source(sources, i);
         if (c.result > item->result) item->result = c.result;
-        if (json_array_append(item->records, record) != 0) return GZ_MEMORY;
+        TRY(json_append(item->records, cited_record_json(&c, &sources[i].dates)));
     }
-    item->recording_delay.basis.is_checked = is_whole;
-    for (size_t i = 0; i < submitted->records_n; i++)
-        add_cited_record_to_delay_statistics(json_array_get(item->records, i), item);
-    if (is_binding && is_whole) date_binding_by_its_scans(item);
+    TRY(verify_scans(g, filer, submitted, sources, item));
+    for (size_t i = 0; i < n; i++) {
+        dates[i] = dates_of_source(sources, n, i);
+        if (sources[i].is_correction && fixing_days(&dates[i]) > 0 && item->result < GATE_LATE)
+            item->result = GATE_LATE;
+    }
+    const bool is_binding =
+        item->recording_delay.fixed.year != 0 && is_record_kind_suit_exhibit(paper->entry.kind) &&
+        bytes_eq(json_string_member_bytes(fields, "title"), BYTES_LIT(LOAN_PAPER_BINDING));
+    const struct exhibit_basis basis = {is_binding ? form_of_binding(sources, n) : EXHIBIT_PRINTED,
+                                        is_whole, dates, n};
+    if (is_binding || item->recording_delay.is_made)
+        item->recording_delay = fixing_of_exhibit(&item->recording_delay, &basis);
     return GZ_OK;
 }
 

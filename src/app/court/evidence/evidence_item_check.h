@@ -6,11 +6,17 @@
 #include "app/court/evidence/evidence_verifier.h"
 #include "litigation/fixing.h"
 
+struct submitted_scan {
+    struct upload file, certificate;
+};
 struct submitted_evidence_item {
-    const struct upload *file, *certificate; /* certificate is NULL if none was given */
-    size_t               records_n;
+    const struct upload         *file, *certificate; /* certificate is NULL if none was given */
+    size_t                       records_n;
     /* The certificates of the bank records that this item of evidence cites */
-    const struct upload *records;
+    const struct upload         *records;
+    /* The files of those records, if they were bound into this item. Each is known to open. */
+    size_t                       scans_n;
+    const struct submitted_scan *scans;
 };
 struct verified_evidence_item {
     struct verified_certificate       certificate;

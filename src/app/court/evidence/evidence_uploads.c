@@ -30,6 +30,10 @@ static enum gz_err foresee_uploads_of_item(void *ctx, size_t i)
     (void)!evidence_uploads_find(w->db, w->filing_id, w->items[i].certificate, &unused);
     JSON_EACH(sm3, w->items[i].records)
         (void)!evidence_uploads_find(w->db, w->filing_id, json_string_value(sm3), &unused);
+    POOL_EACH(scan, w->items[i].scans) {
+        (void)!evidence_uploads_find(w->db, w->filing_id, scan->sm3, &unused);
+        (void)!evidence_uploads_find(w->db, w->filing_id, scan->certificate, &unused);
+    }
     return GZ_OK;
 }
 

@@ -1,6 +1,7 @@
 #include "app/court/evidence/evidence_verification_report.h"
 
 #include "app/court/evidence/evidence_verification_results.h"
+#include "app/verify/report_fixing.h"
 #include "base/beijing.h"
 #include "base/chinese_date.h"
 #include "base/text.h"
@@ -134,7 +135,7 @@ static enum gz_err append_cited_record_line(const json_t *r, size_t number, stru
 
 /* Appends the records that an exhibit cites. A loan has hundreds, so only these are listed: records
  * that failed verification or were corrected, and the first RECORDS_NAMED_MAX that were not
- * recorded on the day of their event. */
+ * recorded on time. */
 static enum gz_err append_cited_records(const json_t *records, struct buf *out)
 {
     size_t late = 0;
@@ -144,8 +145,8 @@ static enum gz_err append_cited_records(const json_t *records, struct buf *out)
         const json_t *r = json_array_get(records, i);
         const bool is_plain = evidence_result_proves_unaltered(verification_result_from_json(r)) &&
                               json_object_get(r, "is_corrected") == NULL;
-        if (is_plain && json_equal(json_object_get(r, "happened"), json_object_get(r, "fixed")))
-            continue;
+        const struct fixing dates = recording_delay_from_json(r);
+        if (is_plain && fixing_days(&dates) == 0) continue;
         if (!is_plain || ++late <= RECORDS_NAMED_MAX) TRY(append_cited_record_line(r, i + 1, out));
     }
     if (late <= RECORDS_NAMED_MAX) return GZ_OK;

@@ -3,14 +3,17 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/check_upload_can_be_opened.h"
 #include "app/court/evidence/evidence_verification_report.h"
 #include "app/court/filing_json_helpers.h"
 #include "app/court/filing_status.h"
 #include "app/court/receive_plaintiff_responses.h"
 #include "base/beijing.h"
 #include "base/heap_cleanup.h"
+#include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "vault/vault.h"
 
 enum { MARK_TEXT_MAX = 512 };
 
@@ -118,6 +121,46 @@ static enum gz_err check_cited_record_uploads(struct filing_file_check_context *
     return GZ_OK;
 }
 
+/* A scan makes its binding timely only because a judge can compare the two, so it has to open. */
+static enum gz_err check_scan_opens(struct filing_file_check_context *c, const struct upload *scan,
+                                    const struct json_location *at)
+{
+    DEFER(wiped_buf_fini) struct buf content = {0}, why = {0};
+    enum gz_err                      e = GZ_MALFORMED;
+    if (scan->media_type[0] != 0 && scan->size <= VAULT_PLAIN_MAX) {
+        TRY(court_file_read(c->batch->court, c->batch->filer, scan, scan->size, &content));
+        e = uploaded_file_check_can_be_opened(buf_bytes(&content), &why);
+    }
+    if (e != GZ_MALFORMED) return e;
+    return add_file_validation_error(
+        c, at, "file_format",
+        "该扫描件无法打开：请提交完整的 PDF、JPEG 或 PNG 文件，或不列该扫描件");
+}
+
+/* Checks the scans that are bound into an item of evidence. `out` has space for all of them, and
+ * gets the *n that are fully uploaded. */
+static enum gz_err check_scan_uploads(struct filing_file_check_context *c,
+                                      const struct filing_evidence     *e,
+                                      const struct json_location *entry, struct submitted_scan *out,
+                                      size_t *n)
+{
+    const struct json_location list = {.parent = entry, .name = BYTES_LIT("scans")};
+    *n = 0;
+    for (const struct filing_scan *s = e->scans; s < e->scans + e->scans_n; s++) {
+        const struct json_location one = {.parent = &list, .index = s->list_index};
+        const struct json_location at = {.parent = &one, .name = BYTES_LIT("sm3")};
+        const struct json_location at_certificate = {.parent = &one,
+                                                     .name = BYTES_LIT("certificate")};
+        bool                       has_file, has_certificate;
+        TRY(check_uploaded_file(c, &s->file_hash, &at, false, &out[*n].file, &has_file));
+        TRY(check_uploaded_file(c, &s->certificate_hash, &at_certificate, false,
+                                &out[*n].certificate, &has_certificate));
+        if (has_file) TRY(check_scan_opens(c, &out[*n].file, &at));
+        *n += has_file && has_certificate;
+    }
+    return GZ_OK;
+}
+
 /* Checks one item of evidence. If its verification fails, the filing still gets a receipt but
  * cannot be accepted. If its file is missing, the filing gets no receipt. */
 static enum gz_err check_evidence_item(struct filing_file_check_context *c,
@@ -128,17 +171,24 @@ static enum gz_err check_evidence_item(struct filing_file_check_context *c,
     const struct json_location at_certificate = {.parent = entry, .name = BYTES_LIT("certificate")};
     DEFER(verified_item_fini) struct verified_evidence_item item = {0};
     DEFER(free_pointer_at) struct upload *records = calloc(e->records_n + 1, sizeof *records);
-    struct upload                         file, certificate;
-    bool                                  has_file, has_certificate, has_records;
-    if (records == NULL) return GZ_MEMORY;
+    DEFER(free_pointer_at) struct submitted_scan *scans = calloc(e->scans_n + 1, sizeof *scans);
+    struct upload                                 file, certificate;
+    size_t                                        scans_n;
+    bool                                          has_file, has_certificate, has_records;
+    if (records == NULL || scans == NULL) return GZ_MEMORY;
     TRY(check_uploaded_file(c, &e->file_hash, &at, true, &file, &has_file));
     TRY(check_uploaded_file(c, &e->certificate_hash, &at_certificate, false, &certificate,
                             &has_certificate));
     TRY(check_cited_record_uploads(c, e, entry, records, &has_records));
+    TRY(check_scan_uploads(c, e, entry, scans, &scans_n));
     if (!has_file || e->number == 0 || (e->certificate_hash.is_given && !has_certificate))
         return GZ_OK;
-    const struct submitted_evidence_item handed = {&file, has_certificate ? &certificate : NULL,
-                                                   has_records ? e->records_n : 0, records};
+    const struct submitted_evidence_item handed = {&file,
+                                                   has_certificate ? &certificate : NULL,
+                                                   has_records ? e->records_n : 0,
+                                                   records,
+                                                   scans_n,
+                                                   scans};
     TRY(evidence_item_verify(c->batch->verifier, c->batch->filer, &handed, &item));
     TRY(evidence_report_add_item(e, &file, &item, &c->filing->report));
     TRY(json_append(c->filing->evidence, verified_item_status_json(&item, e->number)));
@@ -167,7 +217,7 @@ static enum gz_err check_all_filing_files(const struct filing_check_context     
     const struct json_location       at = {.name = BYTES_LIT("documents")};
     size_t                           files_n = f->filing.documents_n;
     for (size_t i = 0; i < f->filing.evidence_n; i++)
-        files_n += 2 + f->filing.evidence[i].records_n;
+        files_n += 2 + f->filing.evidence[i].records_n + 2 * f->filing.evidence[i].scans_n;
     f->uploads = calloc(files_n + 1, sizeof *f->uploads);
     f->evidence = json_array();
     if (f->uploads == NULL || f->evidence == NULL) return GZ_MEMORY;

@@ -29,9 +29,10 @@ static enum gz_err verify_filed_evidence_item(struct filed_evidence_reader     *
     const bool   is_certified = filed->certificate[0] != 0;
     const size_t n = json_array_size(filed->records);
     DEFER(verified_item_fini) struct verified_evidence_item item = {0};
-    DEFER(free_pointer_at) struct upload *records = calloc(n + 1, sizeof *records);
-    struct upload                         file, certificate;
-    if (records == NULL) return GZ_MEMORY;
+    DEFER(free_pointer_at) struct upload         *records = calloc(n + 1, sizeof *records);
+    DEFER(free_pointer_at) struct submitted_scan *scans = calloc(filed->scans.n + 1, sizeof *scans);
+    struct upload                                 file, certificate;
+    if (records == NULL || scans == NULL) return GZ_MEMORY;
     TRY(evidence_uploads_find(x->db, x->filing_id, filed->sm3, &file));
     if (is_certified)
         TRY(evidence_uploads_find(x->db, x->filing_id, filed->certificate, &certificate));
@@ -39,8 +40,13 @@ static enum gz_err verify_filed_evidence_item(struct filed_evidence_reader     *
         TRY(evidence_uploads_find(x->db, x->filing_id,
                                   json_string_value(json_array_get(filed->records, i)),
                                   &records[i]));
-    const struct submitted_evidence_item handed = {&file, is_certified ? &certificate : NULL, n,
-                                                   records};
+    for (size_t i = 0; i < filed->scans.n; i++) {
+        const struct filed_scan *scan = &filed->scans.all[i];
+        TRY(evidence_uploads_find(x->db, x->filing_id, scan->sm3, &scans[i].file));
+        TRY(evidence_uploads_find(x->db, x->filing_id, scan->certificate, &scans[i].certificate));
+    }
+    const struct submitted_evidence_item handed = {
+        &file, is_certified ? &certificate : NULL, n, records, filed->scans.n, scans};
     TRY(evidence_item_verify(&x->verifier, &x->filer, &handed, &item));
     const uint64_t number = (uint64_t)filed->number;
     return json_append(x->results, verified_item_details_json(&item, number));

@@ -97,6 +97,21 @@ static enum gz_err add_case_documents(struct case_html_builder *f)
     return GZ_OK;
 }
 
+static enum gz_err add_bound_scans(struct case_html_builder         *f,
+                                   const struct filed_evidence_item *filed)
+{
+    POOL_EACH(scan, filed->scans) {
+        char title[48];
+        (void)snprintf(title, sizeof title, "所合订的扫描件%td", scan - filed->scans.all + 1);
+        DEFER(case_html_attachment_fini) struct case_html_attachment item = {
+            "原告证据", filed->number, .title = title};
+        TRY(suit_file_read_by_sm3(f->party_case, bytes_str(scan->sm3), &item.content));
+        TRY(suit_file_read_by_sm3(f->party_case, bytes_str(scan->certificate), &item.certificate));
+        TRY(embed_or_omit_attachment(f, &item));
+    }
+    return GZ_OK;
+}
+
 static enum gz_err add_plaintiff_evidence(struct case_html_builder         *f,
                                           const struct filed_evidence_item *filed)
 {
@@ -109,7 +124,8 @@ static enum gz_err add_plaintiff_evidence(struct case_html_builder         *f,
     TRY(suit_file_read_by_sm3(f->party_case, bytes_str(filed->sm3), &item.content));
     if (certificate.n > 0)
         TRY(suit_file_read_by_sm3(f->party_case, certificate, &item.certificate));
-    return embed_or_omit_attachment(f, &item);
+    TRY(embed_or_omit_attachment(f, &item));
+    return add_bound_scans(f, filed);
 }
 
 static enum gz_err add_defendant_document(struct case_html_builder *f, const char *group,

@@ -88,7 +88,7 @@ static enum gz_err write_evidence_table_row(struct writing                   *w,
     const bool                 is_proved = evidence_result_proves_unaltered(checked.result),
                                is_timed = is_proved && checked.recording_delay != NULL;
     TRY(fonts_add_text(w->fonts, bytes_str(item->name), &name));
-    if (delay.is_made) TRY(buf_add_str(&happened, "为起诉制作"));
+    if (delay.is_made && !delay.is_bound) TRY(buf_add_str(&happened, "为起诉制作"));
     else TRY(add_day_or_dash(delay.happened, &happened));
     TRY(add_day_or_dash(delay.fixed, &fixed));
     const struct bytes texts[] = {

@@ -19,8 +19,10 @@ static enum gz_err add_cosigning_delay_to_evidence_item(const struct bank       
     if (r != NULL) TRY(evidence_event_and_cosigning_dates(bank, f, r, &dates));
     if (dates.happened.year != 0)
         json_object_set_new(item, "happened_on", json_of_date(dates.happened));
-    if (dates.fixed.year != 0) json_object_set_new(item, "fixed_on", json_of_date(dates.fixed));
-    if (dates.is_made) json_object_set_new(item, "is_made", json_true());
+    /* The list presents bound scans as the paper that they show. */
+    const struct date fixed = dates.is_bound ? dates.scans_fixed : dates.fixed;
+    if (fixed.year != 0) json_object_set_new(item, "fixed_on", json_of_date(fixed));
+    if (dates.is_made && !dates.is_bound) json_object_set_new(item, "is_made", json_true());
     const char *tone = dates.is_self_signed ? "own" : recording_delay_status_colour(&dates);
     json_object_set_new(item, "timing_tone", json_string(tone));
     return json_put(item, "timing", json_string(recording_delay_short_label(&dates, delay_text)));

@@ -14,6 +14,7 @@ app_sources += files(
   'security_questions.c',
   'select_suit_evidence.c',
   'add_loan_problems_to_screening.c',
+  'claim_records.c',
   'contract_file_check.c',
   'oversized_evidence.c',
   'plan_differences.c',

@@ -6,6 +6,7 @@
 
 #include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/validate_suit_documents.h"
+#include "app/litigation/draft/claim_records.h"
 #include "app/litigation/draft/customer_consents_pdf.h"
 #include "app/litigation/draft/identity_paper.h"
 #include "app/litigation/draft/joint_guarantee.h"
@@ -696,9 +697,6 @@ static enum gz_err render_interest_table(struct evidence_selection_context *x, c
  * incomplete, nothing is added, and validation of the suit reports the gap. */
 static enum gz_err add_interest_calculation_to_evidence(struct evidence_selection_context *x)
 {
-    static const char *const   kinds[] = {"loan.contract",  "loan.drawdown", "loan.repayment_plan",
-                                          "loan.repayment", "loan.notice",   "loan.rate",
-                                          "loan.status",    "loan.balance",  NULL};
     DEFER(buf_fini) struct buf pdf = {0};
     struct generated_exhibit  *e;
     DEFER(json_unref) json_t  *suit = suit_copy_with_placeholder_evidence(x->suit);
@@ -708,8 +706,12 @@ static enum gz_err add_interest_calculation_to_evidence(struct evidence_selectio
     explicit_bzero(text, strlen(text));
     free(text);
     if (drawn != GZ_OK) return drawn == GZ_MALFORMED ? GZ_OK : drawn;
-    TRY(start_exhibit_citing_records_of_kinds(
-        x, is_on_books(x) ? BOOKS_CLAIM_TITLE : CALCULATION_TITLE, kinds, &e));
+    DEFER(free_pointer_at) const struct voucher_record **rows =
+        calloc(x->f->rows.records_n + 1, sizeof(void *));
+    if (rows == NULL) return GZ_MEMORY;
+    const size_t n = claim_records_list(x->f, x->claim, rows);
+    TRY(suit_evidence_list_start_exhibit(
+        x->out, x->f, is_on_books(x) ? BOOKS_CLAIM_TITLE : CALCULATION_TITLE, rows, n, &e));
     TRY(loan_basis_encode(&x->claim->calculation, &e->basis));
     TRY(loan_claim_list_fallback_interest_terms(x->claim, &e->interest_terms));
     if (x->claim->input.remainder != NULL)

@@ -180,49 +180,16 @@ enum gz_err suit_field_source_records_json(const struct loan_facts *f, const jso
 
 /* --- event times and recording delays --------------------------------------------------------- */
 
-struct evidence_recording_lag {
-    const struct litigation_context *l;
-    struct bytes                     occurred_at;
-    int64_t                          max_lag_s, records_n;
-    bool                             is_late;
-};
-
-static void update_max_recording_lag(struct evidence_recording_lag *t,
-                                     const struct voucher_record   *r)
+static enum gz_err add_recording_delay_to_evidence_item(const struct litigation_context *l,
+                                                        const struct loan_facts *f, json_t *item)
 {
-    const struct bytes at = voucher_recorded(r, BYTES_LIT("occurred_at"));
-    const struct kind *kind = catalog_kind(t->l->bank->catalog, r->kind);
-    struct time        then;
-    struct date        day;
-    if (date_decode(at, &day) == GZ_OK) then = fixing_latest_time(day);
-    else if (time_decode(at, &then) != GZ_OK) return;
-    const int64_t lag = r->received_ms / 1000 - then.s;
-    if (lag > t->max_lag_s) t->max_lag_s = lag;
-    t->is_late = t->is_late || (kind != NULL && lag > (int64_t)kind->late_after_s);
-    t->occurred_at = at;
-    t->records_n++;
-}
-
-static enum gz_err add_event_time_and_lag_to_evidence_item(const struct litigation_context *l,
-                                                           const struct loan_facts *f, json_t *item)
-{
-    DEFER(cited_records_fini) struct cited_records cited = {0};
-    const struct voucher_record                   *r =
+    const struct voucher_record *r =
         loan_record_by_evidence_number(f, json_member_bytes(item, "id"));
-    struct evidence_recording_lag t = {.l = l};
-    struct fixing                 dates;
+    struct fixing dates;
     if (r == NULL) return GZ_OK;
     TRY(evidence_event_and_cosigning_dates(l->bank, f, r, &dates));
-    json_object_set_new(item, "fixing", recording_delay_to_json(&dates));
-    TRY(cited_records_find(f, r, &cited));
-    for (size_t i = 0; i < cited.n; i++) update_max_recording_lag(&t, cited.rows[i]);
-    if (cited.n == 0) update_max_recording_lag(&t, r);
-    if (t.records_n == 0) return GZ_OK;
-    json_object_set_new(item, "happened", json_of_bytes(t.occurred_at));
-    json_object_set_new(item, "lag_s", json_integer(t.max_lag_s));
-    json_object_set_new(item, "is_late", json_boolean(t.is_late));
-    json_object_set_new(item, "records", json_integer(cited.n > 0 ? t.records_n : 0));
-    return GZ_OK;
+    TRY(json_put(item, "records", json_integer((json_int_t)dates.basis.records)));
+    return json_put(item, "fixing", recording_delay_to_json(&dates));
 }
 
 enum gz_err suit_evidence_json_with_recording_delays(const struct litigation_context *l,
@@ -233,7 +200,7 @@ enum gz_err suit_evidence_json_with_recording_delays(const struct litigation_con
     JSON_EACH(item, list) {
         json_object_set_new(item, "is_intact",
                             json_boolean(json_member_is(item, "check", EVIDENCE_INTACT)));
-        TRY(add_event_time_and_lag_to_evidence_item(l, f, item));
+        TRY(add_recording_delay_to_evidence_item(l, f, item));
     }
     *out = list == NULL ? json_array() : json_incref(list);
     return GZ_OK;

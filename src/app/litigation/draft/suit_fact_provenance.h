@@ -11,9 +11,7 @@ enum gz_err suit_field_source_records_json(const struct loan_facts *f, const jso
                                            json_t **out);
 
 /* Returns a new copy of the suit's evidence list, in which each item has these fields where known:
- * - "happened": the event's time; for an exhibit, that of its last record;
- * - "lag_s": seconds until the event was recorded; for an exhibit, the longest such lag;
- * - "is_late": the lag exceeds the limit; "fixing": the lag in days and as text;
+ * - "fixing": the delay between its event and its recording;
  * - "records": how many records the item prints. */
 enum gz_err suit_evidence_json_with_recording_delays(const struct litigation_context *l,
                                                      const struct loan_facts         *f,

@@ -71,18 +71,30 @@ enum gz_err court_find_code_by_name(const struct court_sync_state *f, struct byt
     return GZ_MISSING;
 }
 
+static uint64_t find_limit(const json_t *rules, const char *name, const char *match_field,
+                           struct bytes match_value)
+{
+    JSON_EACH(court, json_object_get(rules, "courts")) {
+        const json_int_t max = json_member_int(court, name);
+        if (max > 0 && bytes_eq(json_member_bytes(court, match_field), match_value))
+            return (uint64_t)max;
+    }
+    return UINT64_MAX;
+}
+
 uint64_t court_file_size_limit(const struct court_sync_state *f, const char *match_field,
                                struct bytes match_value)
 {
     DEFER(json_unref) json_t *rules = court_filing_rules_decode(f);
-    const json_t             *courts = json_object_get(rules, "courts");
     if (rules == NULL) return ORIGINAL_COURT_MAX;
-    JSON_EACH(court, courts) {
-        const json_int_t max = json_member_int(court, "file_bytes");
-        if (max > 0 && bytes_eq(json_member_bytes(court, match_field), match_value))
-            return max < VAULT_PLAIN_MAX ? (uint64_t)max : VAULT_PLAIN_MAX;
-    }
-    return UINT64_MAX;
+    const uint64_t max = find_limit(rules, "file_bytes", match_field, match_value);
+    return max == UINT64_MAX || max < VAULT_PLAIN_MAX ? max : VAULT_PLAIN_MAX;
+}
+
+uint64_t court_filing_size_limit(const struct court_sync_state *f, struct bytes code)
+{
+    DEFER(json_unref) json_t *rules = court_filing_rules_decode(f);
+    return find_limit(rules, "filing_bytes", "code", code);
 }
 
 bool court_wants_loan_records(const struct court_sync_state *f)

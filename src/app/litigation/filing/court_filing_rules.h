@@ -38,6 +38,8 @@ enum gz_err court_find_code_by_name(const struct court_sync_state *f, struct byt
  * files are stored whole, so a limit above the vault's counts as the vault's. */
 uint64_t    court_file_size_limit(const struct court_sync_state *f, const char *match_field,
                                   struct bytes match_value);
+/* Returns the most bytes that the files of one filing may have together, or UINT64_MAX. */
+uint64_t    court_filing_size_limit(const struct court_sync_state *f, struct bytes code);
 /* Returns true if the court wants to receive all records of each sued loan. */
 bool        court_wants_loan_records(const struct court_sync_state *f);
 /* Returns true if the courts' filing rules list this kind of filing. `rules` is their parsed JSON,

@@ -4,12 +4,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/check_upload_can_be_opened.h"
+#include "app/litigation/filing/court_filing_rules.h"
 #include "app/litigation/filing/document_seal_status.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_evidence_list.h"
 #include "app/loan/books_claim.h"
+#include "app/loan/loan_paper.h"
 #include "app/loan/verify_evidence.h"
 #include "base/content_type.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "document/imported_record.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "store/evidence/matter.h"
@@ -21,6 +27,7 @@ enum {
     /* The most loan records that the exhibits of one filing may cite. Each citation takes 67 bytes
      * of the filing's JSON, so 100 KB of the JSON's size limit remain for everything else. */
     LINE_RECORDS_MAX = 2400,
+    RECORDS_PER_SCAN = 3, /* A scan takes as many bytes of the JSON as so many citations. */
 };
 
 void filing_package_fini(struct filing_package *p)
@@ -163,11 +170,14 @@ struct cited_record_certificate_collector {
     json_t                          *certificate_digests;
     /* How many loan records the filing's exhibits cite so far */
     size_t                           cited_record_count;
+    /* The filing's items that are bindings of scans, by their evidence number */
+    json_t                          *bindings;
 };
 static void cited_record_certificate_collector_fini(struct cited_record_certificate_collector *loan)
 {
     loan_facts_fini(&loan->facts);
     json_decref(loan->certificate_digests);
+    json_decref(loan->bindings);
 }
 
 static enum gz_err load_facts_of_loan_owning_record(struct bytes                               id,
@@ -214,6 +224,83 @@ static enum gz_err add_cited_record_certificates(struct cited_record_certificate
     loan->cited_record_count += cited.n;
     for (size_t i = 0; i < cited.n; i++)
         TRY(add_record_certificate(loan, cited.rows[i]->id, p, item));
+    if (!loan_paper_is_binding(paper)) return GZ_OK;
+    return json_object_setn(loan->bindings, (const char *)id.p, id.n, item) == 0 ? GZ_OK
+                                                                                 : GZ_MEMORY;
+}
+
+/* Adds up the files as a court does, which counts a file each time that the filing names it. */
+static uint64_t sum_named_files(const struct filing_package *p, json_t *value)
+{
+    uint64_t    sum = 0;
+    struct hash sm3;
+    const char *key;
+    json_t     *member;
+    JSON_EACH(item, value) sum += sum_named_files(p, item);
+    json_object_foreach(value, key, member) sum += sum_named_files(p, member);
+    if (text_from_hex(json_string_bytes(value), sm3.b, sizeof sm3.b) != GZ_OK) return sum;
+    for (size_t i = 0; i < p->files_n; i++)
+        if (hash_eq(p->files[i].sm3, sm3)) return p->files[i].size;
+    return 0;
+}
+
+/* GZ_MALFORMED: the scan does not open, so a court would refuse it. */
+static enum gz_err add_scan(const struct cited_record_certificate_collector *loan, struct bytes id,
+                            struct filing_package *p, json_t *scans)
+{
+    const struct litigation_context *l = loan->l;
+    DEFER(wiped_buf_fini) struct buf original = {0}, certificate = {0}, why = {0};
+    DEFER(json_unref) json_t        *digest = NULL, *proof = NULL;
+    TRY(evidence_read_first_file(l->bank, l->db, id, &original));
+    TRY(uploaded_file_check_can_be_opened(buf_bytes(&original), &why));
+    TRY(evidence_issue_certificate_for_defendants(l->bank, l->db, &loan->facts,
+                                                  (struct evidence_file){id, 1},
+                                                  buf_bytes(&original), &certificate));
+    TRY(add_file_to_package(p, id, buf_bytes(&original), &digest));
+    TRY(add_file_to_package(p, (struct bytes){0}, buf_bytes(&certificate), &proof));
+    return json_append(scans, json_pack("{s:O, s:O}", "sm3", digest, "certificate", proof));
+}
+
+/* Lists a binding's scans, without which a court dates the paper by the day of binding. Imported
+ * scans are never timely, so they would only double the filing's size. GZ_LIMIT: they do not fit.
+ */
+static enum gz_err list_scans(struct cited_record_certificate_collector *loan, struct bytes binding,
+                              uint64_t filing_max, struct filing_package *p, json_t *scans)
+{
+    DEFER(cited_records_fini) struct cited_records cited = {0};
+    TRY(cited_records_find(&loan->facts, loan_record_by_evidence_number(&loan->facts, binding),
+                           &cited));
+    for (size_t i = 0; i < cited.n; i++)
+        if (voucher_is_imported(cited.rows[i])) return GZ_MISSING;
+    for (size_t i = 0; i < cited.n; i++)
+        if (bytes_eq(cited.rows[i]->kind, BYTES_LIT(LOAN_PAPER_KIND)))
+            TRY(add_scan(loan, cited.rows[i]->id, p, scans));
+    const size_t cited_n = loan->cited_record_count + RECORDS_PER_SCAN * json_array_size(scans);
+    if (cited_n > LINE_RECORDS_MAX ||
+        sum_named_files(p, p->filing) + sum_named_files(p, scans) > filing_max)
+        return GZ_LIMIT;
+    loan->cited_record_count = cited_n;
+    return GZ_OK;
+}
+
+/* The scans come last, because the suit can be filed without those that cannot be sent. */
+static enum gz_err add_scans_of_bindings(struct cited_record_certificate_collector *loan,
+                                         struct filing_package                     *p)
+{
+    DEFER(court_sync_state_fini) struct court_sync_state feed = {0};
+    const char                                          *binding;
+    json_t                                              *item;
+    if (json_object_size(loan->bindings) == 0) return GZ_OK;
+    TRY(court_sync_state_get(loan->l->db, &feed));
+    const uint64_t max = court_filing_size_limit(&feed, json_member_bytes(p->filing, "court"));
+    json_object_foreach(loan->bindings, binding, item) {
+        DEFER(json_unref) json_t *scans = json_array();
+        const size_t              files_n = p->files_n;
+        const enum gz_err         e = list_scans(loan, bytes_str(binding), max, p, scans);
+        if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+        if (e == GZ_OK) TRY(json_put(item, "scans", json_incref(scans)));
+        while (e != GZ_OK && p->files_n > files_n) filing_file_fini(&p->files[--p->files_n]);
+    }
     return GZ_OK;
 }
 
@@ -263,19 +350,19 @@ static enum gz_err add_suit_exhibits_to_package(const struct litigation_context 
     const struct suit_exhibit *e = f->evidence.first;
     struct paper               list;
     DEFER(cited_record_certificate_collector_fini) struct cited_record_certificate_collector loan =
-        {.l = l, .certificate_digests = json_object()};
+        {.l = l, .certificate_digests = json_object(), .bindings = json_object()};
     TRY(suit_build_document_content(s, PAPER_EVIDENCE, &list));
     if (f->evidence.n > 0) TRY(load_facts_of_loan_owning_record(e->id, &loan));
     for (size_t i = 0; i < f->evidence.n && i < list.rows_n; i++)
         TRY(add_evidence_to_package(&loan, &e[i], &list.rows[i], p));
-    return GZ_OK;
+    return add_scans_of_bindings(&loan, p);
 }
 
 enum gz_err filing_package_add_evidence(const struct litigation_context *l,
                                         const json_t *evidence_items, struct filing_package *p)
 {
     DEFER(cited_record_certificate_collector_fini) struct cited_record_certificate_collector loan =
-        {.l = l, .certificate_digests = json_object()};
+        {.l = l, .certificate_digests = json_object(), .bindings = json_object()};
     const json_t *item;
     size_t        i;
     json_array_foreach(evidence_items, i, item) {
@@ -288,7 +375,7 @@ enum gz_err filing_package_add_evidence(const struct litigation_context *l,
         if (i == 0) TRY(load_facts_of_loan_owning_record(e.id, &loan));
         TRY(add_evidence_to_package(&loan, &e, &row, p));
     }
-    return GZ_OK;
+    return add_scans_of_bindings(&loan, p);
 }
 
 static json_t *new_suit_filing(const char *reference, const char *court_code)

@@ -129,21 +129,26 @@ static enum gz_err recover_file_by_digest(struct filing_sender *s, struct filing
     return filing_package_add_file(&l->package, (struct bytes){0}, buf_bytes(&content));
 }
 
+/* Recovers the files of a document, an item of evidence, or one of its scans. */
+static enum gz_err recover_files_of_item(struct filing_sender *s, struct filing_being_recovered *l,
+                                         const json_t *item)
+{
+    TRY(recover_file_by_digest(s, l, json_member_str(item, "sm3")));
+    TRY(recover_file_by_digest(s, l, json_member_str(item, "certificate")));
+    JSON_EACH(record, json_object_get(item, "records")) {
+        const char *digest = json_string_value(record);
+        if (digest != NULL) TRY(recover_file_by_digest(s, l, digest));
+    }
+    JSON_EACH(scan, json_object_get(item, "scans")) TRY(recover_files_of_item(s, l, scan));
+    return GZ_OK;
+}
+
 static enum gz_err recover_filing_files(struct filing_sender *s, struct filing_being_recovered *l)
 {
     static const char *const lists[] = {"documents", "evidence"};
-    for (size_t i = 0; i < COUNT_OF(lists); i++) {
-        JSON_EACH(item, json_object_get(l->package.filing, lists[i])) {
-            const json_t *records = json_object_get(item, "records");
-            TRY(recover_file_by_digest(s, l, json_member_str(item, "sm3")));
-            if (json_object_get(item, "certificate") != NULL)
-                TRY(recover_file_by_digest(s, l, json_member_str(item, "certificate")));
-            JSON_EACH(record, records) {
-                const char *digest = json_string_value(record);
-                if (digest != NULL) TRY(recover_file_by_digest(s, l, digest));
-            }
-        }
-    }
+    for (size_t i = 0; i < COUNT_OF(lists); i++)
+        JSON_EACH(item, json_object_get(l->package.filing, lists[i]))
+            TRY(recover_files_of_item(s, l, item));
     return GZ_OK;
 }
 

@@ -6,6 +6,7 @@ import RecordingTimeline from '../../common/RecordingTimeline.vue'
 import { getDataOrThrow } from '../../common/client'
 import {
   SELF_SIGNED_LABEL,
+  isMadeForSuit,
   isOnChain,
   timelineDateRange,
   describeRecordingDelay,
@@ -164,7 +165,7 @@ const evidenceOriginalUrl = (fileId: string) =>
               <td class="soft proves">{{ item.proves }}</td>
               <td class="soft uses">{{ CLAIM_PARTS_BY_KIND[item.kind] ?? '' }}</td>
               <td class="nowrap">
-                <template v-if="item.fixing?.basis">为起诉制作</template>
+                <template v-if="isMadeForSuit(item.fixing)">为起诉制作</template>
                 <template v-else-if="item.fixing?.happened">{{
                   longDate(item.fixing.happened)
                 }}</template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import {
+  isMadeForSuit,
   timelineDateRange,
   describeRecordingDelay,
   recordingDelayBadge,
@@ -106,8 +107,13 @@ const reportLineIndentLevel = (line: string) => Math.min(3, line.search(/\S/) / 
         <RecordingTimeline :of="fixing" v-bind="axis" />
         <p v-if="!fixing.basis || mark.tone === 'ok'" class="days">
           <span>{{
-            fixing.basis ? '为起诉制作' : `发生 ${formatDateOrFallback(fixing.happened, '未载明')}`
-          }}</span><span>存证 {{ formatDateOrFallback(fixing.fixed, '') }}，此后一致</span>
+            isMadeForSuit(fixing)
+              ? '为起诉制作'
+              : `发生 ${formatDateOrFallback(fixing.happened, '未载明')}`
+          }}</span><span
+            >{{ fixing.is_bound ? '合订' : '存证' }}
+            {{ formatDateOrFallback(fixing.fixed, '') }}，此后一致</span
+          >
         </p>
         <p v-if="mark.tone !== 'ok'" class="says" :class="mark.tone">
           {{ describeRecordingDelay(fixing) }}
@@ -120,9 +126,16 @@ const reportLineIndentLevel = (line: string) => Math.min(3, line.search(/\S/) / 
         {{ describeRecordingDelay({}) }}
       </p>
       <details v-if="e.records?.length" @click.stop>
-        <summary>已提交的 {{ e.records.length }} 条记录</summary>
+        <summary v-if="fixing?.is_bound">查看合订前的扫描件</summary>
+        <summary v-else>已提交的 {{ e.records.length }} 条记录</summary>
+        <p v-if="fixing?.is_bound">扫描件均与存证一致；合订本是否与其相同，请对照查看。</p>
         <p v-for="(r, i) in e.records" :key="i" class="record">
-          <span>{{ r.kind_label ?? '记录' }} {{ formatDateOrFallback(r.happened, '') }}</span>
+          <a v-if="r.scan" class="scan" :href="fileUrl(r.scan)" target="_blank" rel="noopener"
+            >扫描件 {{ i + 1 }}（{{ formatDateOrFallback(r.happened, '日期未载明') }}）</a
+          >
+          <span v-else
+            >{{ r.kind_label ?? '记录' }} {{ formatDateOrFallback(r.happened, '') }}</span
+          >
           <StatusBadge :tone="recordVerificationBadge(r).tone" plain>{{
             recordVerificationBadge(r).short
           }}</StatusBadge>
@@ -184,6 +197,10 @@ li:first-child {
 li a {
   color: var(--ink);
   font-weight: 500;
+}
+li a.scan {
+  color: var(--brand);
+  font-weight: normal;
 }
 li p {
   color: var(--ink-2);

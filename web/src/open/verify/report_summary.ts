@@ -4,6 +4,7 @@
  */
 import type { Report, Result } from 'verify-core'
 import { kinds } from 'virtual:verifier-texts'
+import { dayInBeijing, isClosingBalance } from '../../common/recording-time'
 
 /**
  * Returns the time by which the record provably existed, in Unix seconds. Courts sign whole
@@ -18,11 +19,14 @@ export const provenTimeForDisplay = ({ entry, proven_time }: Report): number => 
 /** Returns the recording delay in milliseconds, if it exceeds the limit for the record's kind. */
 export const recordingDelayMsIfLate = ({ entry, times, disclosed }: Report): number | undefined => {
   const after = (kinds[entry?.kind ?? '']?.lateAfter ?? Infinity) * 1000
-  // If an event has a date but no time, its recording delay counts from the end of that day.
-  const on = disclosed.occurred_on
+  // The delay of a closing balance, and of an event without a time, counts from the end of its day.
+  const at = disclosed.occurred_at
+  const isBalance = isClosingBalance(entry) && typeof at === 'string'
+  const on = isBalance ? dayInBeijing(Date.parse(at)) : disclosed.occurred_on
   const ended = typeof on === 'string' ? Date.parse(`${on}T24:00:00+08:00`) : NaN
   const met = entry ? Date.parse(entry.recorded_at) + (times.lag_recorded_ms ?? NaN) : NaN
-  const lag = Math.max(times.lag_recorded_ms ?? 0, times.lag_occurred_ms ?? (met - ended || 0))
+  const sinceEvent = (isBalance ? null : times.lag_occurred_ms) ?? (met - ended || 0)
+  const lag = Math.max(times.lag_recorded_ms ?? 0, sinceEvent)
   return lag > after ? lag : undefined
 }
 
