@@ -79,10 +79,11 @@ def check_appeal():
             paper("裁定书", APPEAL, f"上诉人不服{STRANGER}民事判决"), **remand)
     case.add_docket_entry("judge", "notice", paper("裁定书", APPEAL, f"上诉人不服{case.number}"),
                           text="中止")
-    case.add_docket_entry("judge", "notice", paper("裁定书", APPEAL), text="延期",
+    case.add_docket_entry("judge", "notice", paper("裁定书", APPEAL), text="延期。",
                           paper_reason="一审案号漏写")
     check("a number that the case cannot know passes with a reason, which the bank sees",
-          "一审案号漏写" in filing_status(case.filer, "S")["docket"][-1]["text"])
+          filing_status(case.filer, "S")["docket"][-1]["text"]
+          == "延期。采用该文书的理由：一审案号漏写")
     case.add_docket_entry("judge", "appeal_accepted", text=f"案号{APPEAL}")
     refuses("another appeal", "二审立案", paper("裁定书", APPEAL.replace("5", "6")), **remand)
     refuses("a stranger's judgment", "民初77号", paper("判决书", STRANGER), **remand)

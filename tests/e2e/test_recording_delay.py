@@ -9,14 +9,14 @@ import random
 from datetime import date, datetime, time, timedelta
 
 from support.consortium import Checks
-from support.court.court_client import CourtPlatform, build_filing, sm3
+from support.court.court_client import PDF, CourtPlatform, FilingClient, build_filing, sm3
 from support.documents.minimal_files import jpeg, pdf, png
 from support.evidence_client import Api
 from support.loans.scripted_loan import ScriptedLoan
 from support.suits.imported_suits import ImportedSuits
 from support.suits.settlements import pdf_text
 from support.waiting import until
-from support.year.simulation import set_simulated_date, write_litigation_settings
+from support.year.simulation import set_simulated_date, simulated_unix_time, write_litigation_settings
 
 from events import Original
 from interest import EQUAL_PRINCIPAL
@@ -27,6 +27,7 @@ from signing import name_party
 
 SIGNED, PAID, CALLED = date(2026, 3, 10), date(2026, 4, 21), date(2026, 5, 26)
 MORNING_AFTER, FILED = PAID + timedelta(1), CALLED + timedelta(2)
+HEARD = date(2026, 6, 30)
 DAYS = [SIGNED, PAID, MORNING_AFTER, CALLED, FILED]
 NOTES, REPAYMENTS, TABLE, BOOKS = "借据及放款记录", "还款明细", "利息计算表", "欠款明细"
 MORTGAGE, CONTRACT = "抵押合同及登记证明", "合同》"
@@ -96,6 +97,16 @@ class MortgagedLoan(ScriptedLoan):
         self.parts["scan"] = [
             self.diary.add("loan.paper", at, {"paper": paper, "subject.number": owner.id_number,
                                               "file/1": content}) for paper, content in files][1:]
+
+    def draw_again(self):
+        """Takes the room that the settled note has left, and is called in with the first note."""
+        start = len(self.diary.events)
+        number, note = draw(self.rng, self.loan, self.diary, 3, 8_000_000,
+                            datetime.combine(PAID, time(10, 30)))
+        notify(self.rng, self.loan, self.diary, number, note, datetime.combine(CALLED, time(10)),
+               ACCELERATION)
+        self.pushed_on |= {e.number: e.at.date() for e in self.diary.events[start:]}
+        self.sued_notes = [self.note_number, number]
 
     def delay(self, rng, part):
         """Returns by how many days a record of this part is pushed after its event."""
@@ -199,14 +210,32 @@ def check_punctual(bank, loan, suit, page):
           page["checks"])
 
 
+def check_judgment(bank, loan, suit):
+    bank.register(suit, HEARD)
+    bank.go_to(HEARD)
+    bank.hear(suit)
+    text = bank.judgment(suit)
+    check("the judgment has the revolving limit, and calls nothing late",
+          "），约定循环借款额度450,000.00元" in text and "经核验均与链上存证一致" in text
+          and "事后存证" not in text and "及时存证" not in text, text)
+    check("its table names the notes as the complaint does",
+          f"借据{loan.sued_notes[1]} 本金\n\n\n\n80,000.00元" in text
+          and f"借据{loan.sued_notes[0]} 罚息" in text and "借据1" not in text, text)
+
+
+class SimulatedFiler(FilingClient):
+    def ask(self, *request, **changes):
+        return super().ask(*request, created=simulated_unix_time(), **changes)
+
+
 def check_other_scans(filer, suit, loan):
     """The timely binding, as another program might file it."""
     line = filer.get(f"/v1/files/{filer.get(f'/v1/filings/{suit}')[2]['sm3']}")[2]
-    bound = named((json.loads(line) if isinstance(line, bytes) else line)["evidence"], MORTGAGE)
+    evidence = (json.loads(line) if isinstance(line, bytes) else line)["evidence"]
+    bound, card = named(evidence, MORTGAGE), named(evidence, "身份证")
     first, second = bound["scans"]
-    card = named((json.loads(line) if isinstance(line, bytes) else line)["evidence"], "身份证")
     altered, cut = loan.scans[0] + b"\n", loan.scans[1][:-20]
-    for content in (altered, cut):
+    for content in (altered, cut, PDF):
         filer.put(content)
 
     def check_filing(*variants):
@@ -234,6 +263,7 @@ def main():
     print(f"seed {asked.seed}")
     rng = random.Random(asked.seed)
     punctual, on_books = MortgagedLoan(1, asked.seed), MortgagedLoan(2, asked.seed, on_books=True)
+    punctual.draw_again()
     delayed = {part: MortgagedLoan(n, asked.seed, on_books=BOOKS in RESTING_ON[part])
                for n, part in enumerate(asked.parts, 3)}
     delays = {part: loan.delay(rng, part) for part, loan in delayed.items()}
@@ -247,7 +277,8 @@ def main():
               named(page["evidence"], BOOKS)["fixing"]["short"] == "原始记录按时存证", page["evidence"])
         for part, loan in delayed.items():
             check_delay(bank, bank.sue_on(loan), part, delays[part])
-        check_other_scans(chain.filing_client(), suit, punctual)
+        check_other_scans(SimulatedFiler(chain.court_port, chain.keys[0]), suit, punctual)
+        check_judgment(bank, punctual, suit)
     check.finish()
 
 

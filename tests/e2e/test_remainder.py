@@ -25,6 +25,8 @@ def judge_and_pay_first_suit(life):
     given = life.debt(suit)["given"]
     check("the findings reach the bank",
           (given["principal"], given.get("not_due")) == ("80000.00", "320000.00"), given)
+    shown = life.judge.ask(f"cases/ccb.sd/{suit}")["operative"]["confirmed"]
+    check("the judge sees what he has left open", shown.get("not_due") == "320000.00", shown)
     life.go_to(date(2026, 5, 18))
     check("the loan owes both parts", life.at_bank()["owed"]["principal"] == "400000.00",
           life.at_bank())

@@ -89,6 +89,7 @@ json_t *operative_part_view_json(const struct decoded_suit *c, const struct oper
         PUT("is_settlement", (bool)(p->document_kind == DECIDED_BY_SETTLEMENT)),
         PUT_FEN("total", awarded_sums_total(p->sums)), PUT("sums", awarded_sums_json(p->sums)),
         PUT_IF(p->counted_until != 0, "counted_until", date_of_days(p->counted_until)),
+        PUT_IF(p->not_due > 0, "not_due", money_of_fen(p->not_due)),
         PUT_IF(p->repayments.n > 0, "repayments", dated_amounts_encode(p->repayments)),
         PUT_IF(p->declined.n > 0, "declined", dated_amounts_encode(p->declined)),
         PUT_IF(awards_later_interest(p), "later_interest", continuing_interest_json(p)),

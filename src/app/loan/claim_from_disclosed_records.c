@@ -135,10 +135,13 @@ enum gz_err claim_from_disclosed_records(const struct voucher *records, struct d
     if (loan_find_screening_result(&claim.calculation, SCREENING_LOAN_RECORD) != NULL)
         return GZ_MALFORMED;
     const json_t *asked = json_object_get(claim.input_json, "notes");
+    json_t       *numbers = json_array();
+    TRY(json_put(claim.result_json, "note_numbers", numbers));
     for (size_t i = 0, sued_n = 0; i < claim.calculation.notes_n; i++) {
         const struct loan_note *note = &claim.calculation.notes[i];
         if (!note->is_sued) continue;
         drawn += note->drawn;
+        TRY(json_append(numbers, json_of_bytes(note->no)));
         json_t *input = json_array_get(asked, sued_n++);
         if (note->books == NULL) TRY(add_full_repayment_plan(note, input));
         TRY(add_later_rate_changes(note, days_since_1970_or_zero(cutoff), input));
@@ -153,6 +156,11 @@ enum gz_err claim_from_disclosed_records(const struct voucher *records, struct d
     TRY(add_books_to_claim(&claim.calculation, claim.result_json));
     *out = json_incref(claim.result_json);
     return GZ_OK;
+}
+
+struct bytes claim_from_disclosed_note_number(const json_t *claim, size_t index)
+{
+    return json_string_bytes(json_array_get(json_object_get(claim, "note_numbers"), index));
 }
 
 bool claim_from_disclosed_uses_stated_surcharge(const json_t *claim)

@@ -36,5 +36,7 @@ struct disclosed_books {
 struct disclosed_books claim_from_disclosed_books(const json_t         *claim,
                                                   const struct voucher *records);
 /* Finds a note's index in `claim` (may be NULL). GZ_MISSING: the note is not claimed. */
-enum gz_err claim_from_disclosed_find_note(const json_t *claim, struct bytes normalised_no,
-                                           size_t *out);
+enum gz_err  claim_from_disclosed_find_note(const json_t *claim, struct bytes normalised_no,
+                                            size_t *out);
+/* Returns the number of the claim's note with this index, as its record has it. */
+struct bytes claim_from_disclosed_note_number(const json_t *claim, size_t index);

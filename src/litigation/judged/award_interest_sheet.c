@@ -31,7 +31,6 @@ static enum gz_err claim_step_to_sheet_row(const struct claim_table_row *step, s
         .from = step->from,
         .to = step->to,
         .date = step->payment_date,
-        .note = step->note_number,
         .days = (uint64_t)step->days,
         .amount = money_from_fen_amount(step->amount < 0 ? -step->amount : step->amount)};
     if (step->kind == STEP_PAYMENT) {
@@ -85,16 +84,33 @@ static enum gz_err list_calculation_sheet_rows(const struct recalculated_claim *
     return GZ_OK;
 }
 
-/* Removes the links from the interest sheet's values to their source fields. Those fields are in
- * the bank's data, which the court does not have. */
-static enum gz_err remove_data_source_links_from_sheet(struct arena *arena, struct paper *sheet)
+static enum gz_err prefix_note_number(struct bytes number, struct arena *arena, struct bytes *item)
 {
-    struct court_document_row *rows = arena_array(arena, sheet->rows_n, sizeof *rows);
+    DEFER(buf_fini) struct buf text = {0};
+    TRY(buf_addf(&text, "借据%.*s %.*s", (int)number.n, (const char *)number.p, (int)item->n,
+                 (const char *)item->p));
+    return copy_text_to_arena(arena, buf_bytes(&text), item);
+}
+
+/* Names each note as the complaint does, if there are several. Also removes the links from the
+ * sheet's values to their source fields, which are in the bank's data. */
+static enum gz_err adapt_rows_to_court(const struct recalculated_claim *claim,
+                                       const struct bytes *notes, struct arena *arena,
+                                       struct paper *sheet)
+{
+    enum { ITEM_COLUMN = 1 };
+    struct claim_table_row_iterator steps = {.result = &claim->calculated};
+    struct claim_table_row          step;
+    struct court_document_row      *rows = arena_array(arena, sheet->rows_n, sizeof *rows);
     if (rows == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < sheet->rows_n; i++) {
         rows[i] = sheet->rows[i];
         rows[i].source_json_pointers.n = rows[i].value_origins_n = 0;
     }
+    for (size_t i = 0; claim->calculated.notes_n > 1 && claim_table_next_row(&steps, &step); i++)
+        if (step.note_number > 0)
+            TRY(prefix_note_number(notes[step.note_number - 1], arena,
+                                   &rows[i].cells[ITEM_COLUMN]));
     sheet->rows = rows;
     return GZ_OK;
 }
@@ -187,8 +203,9 @@ static enum gz_err write_interest_sheet_footer(const struct recalculated_claim *
 }
 
 enum gz_err award_interest_sheet_make(const struct recalculated_claim *claim,
-                                      const struct judgment_award *award, const char *case_number,
-                                      struct arena *arena, struct paper *out)
+                                      const struct judgment_award     *award,
+                                      struct award_sheet_names names, struct arena *arena,
+                                      struct paper *out)
 {
     DEFER(buf_fini) struct buf head = {0};
     const struct bytes         none = {0};
@@ -203,8 +220,8 @@ enum gz_err award_interest_sheet_make(const struct recalculated_claim *claim,
     TRY(list_calculation_sheet_rows(claim, arena, &result.steps));
     TRY(document_template_load(PAPER_INTEREST, none, none, arena, &form, &fault));
     TRY(document_make_for_suit(PAPER_INTEREST, &form, &facts, arena, &sheet, &fault));
-    TRY(remove_data_source_links_from_sheet(arena, &sheet));
-    if (case_number[0] != 0) TRY(buf_add_all(&head, "案号：", case_number, "　"));
+    TRY(adapt_rows_to_court(claim, names.notes, arena, &sheet));
+    if (names.case_number[0] != 0) TRY(buf_add_all(&head, "案号：", names.case_number, "　"));
     TRY(buf_add(&head, sheet.head));
     TRY(copy_text_to_arena(arena, buf_bytes(&head), &sheet.head));
     TRY(write_interest_sheet_footer(claim, award, arena, &sheet.foot));

@@ -114,7 +114,10 @@ static void assert_sheet(const struct decided *d, const char *words)
     struct paper               sheet;
     int64_t                    sum = 0, amount = 0;
     DEFER(buf_fini) struct buf text = {0};
-    assert_ok(award_interest_sheet_make(&d->claim, &d->award, "", &arena, &sheet));
+    const struct bytes         notes[] = {BYTES_LIT("JJ-A"), BYTES_LIT("JJ-B"), BYTES_LIT("JJ-C")};
+    assert_true(d->claim.calculated.notes_n <= COUNT_OF(notes));
+    assert_ok(award_interest_sheet_make(&d->claim, &d->award, (struct award_sheet_names){"", notes},
+                                        &arena, &sheet));
     for (size_t i = 0; i < sheet.rows_n; i++) {
         const struct bytes cell = sheet.rows[i].cells[5];
         sum += amount;

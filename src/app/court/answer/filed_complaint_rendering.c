@@ -100,6 +100,7 @@ static enum gz_err load_template_field_names(struct complaint_builder *l)
         TRY(register_field_from_template_row(l, r));
     TRY(add_template_field(l, &l->complaint_fields, BYTES_LIT("reserves"), BYTES_LIT("text")));
     TRY(add_template_field(l, &l->complaint_fields, BYTES_LIT("lacks_limit"), BYTES_LIT("text")));
+    TRY(add_template_field(l, &l->complaint_fields, BYTES_LIT("revolving"), BYTES_LIT("text")));
     /* Other filers may send the field "other_security". Our bank never does, so its template lacks
      * the field, and it is added here. */
     return add_template_field(l, &l->complaint_fields, BYTES_LIT("other_security"),
@@ -170,8 +171,9 @@ static size_t highest_field_number_suffix(const json_t *elements)
 }
 
 /* The elements hold only the securities that are claimed. The facts name the others, for which the
- * courts' rules have no element. Nor have they one for an unknown maximum. */
-static json_t *elements_with_reservation(const json_t *filing)
+ * courts' rules have no element. Nor have they one for an unknown maximum, or for a revolving
+ * limit, under which more may be lent than was agreed. */
+static json_t *elements_with_pleaded_facts(const json_t *filing)
 {
     json_t     *elements = json_copy(json_object_get(filing, "elements"));
     const char *facts = json_member_str(elements, "facts_text");
@@ -180,12 +182,14 @@ static json_t *elements_with_reservation(const json_t *filing)
         json_member_set(elements, "reserves", BYTES_LIT("是"));
     if (strstr(json_member_str(elements, "other_facts"), "的最高额担保情况不详") != NULL)
         json_member_set(elements, "lacks_limit", BYTES_LIT("是"));
+    if (strstr(facts, "约定循环借款额度") != NULL)
+        json_member_set(elements, "revolving", BYTES_LIT("是"));
     return elements;
 }
 
 static enum gz_err load_complaint_field_values(struct complaint_builder *l)
 {
-    DEFER(json_unref) json_t *elements = elements_with_reservation(l->complaint->filing_json);
+    DEFER(json_unref) json_t *elements = elements_with_pleaded_facts(l->complaint->filing_json);
     const size_t              n = highest_field_number_suffix(elements),
                               width = l->complaint_fields.schema.facts_n + 1;
     struct bytes             *entries = arena_array(&l->arena, n, width * sizeof *entries);

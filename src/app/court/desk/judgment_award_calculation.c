@@ -209,9 +209,14 @@ enum gz_err award_calculation_sheet_make(const struct case_award_calculation *a,
 {
     if (!a->has_claim) return refuse_all(why, GZ_CONFLICT, "无法重算：", a->award.why_no_amount);
     out->memory = memory_map_arena(SHEET_MEMORY);
-    const enum gz_err e = award_interest_sheet_make(
-        &a->claim, &a->award, a->dispute->court_case.decoded.status.case_number, &out->memory,
-        &out->paper);
+    struct bytes *notes = arena_array(&out->memory, a->claim.calculated.notes_n, sizeof *notes);
+    if (notes == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < a->claim.calculated.notes_n; i++)
+        notes[i] = claim_from_disclosed_note_number(a->compared.recalculated_claim, i);
+    const struct award_sheet_names names = {a->dispute->court_case.decoded.status.case_number,
+                                            notes};
+    const enum gz_err              e =
+        award_interest_sheet_make(&a->claim, &a->award, names, &out->memory, &out->paper);
     if (e != GZ_LIMIT) return e;
     return refusef(why, e, "计算步骤超过 %d 行，无法生成利息计算表：请查阅原告的计算表",
                    PAPER_ROWS_MAX);

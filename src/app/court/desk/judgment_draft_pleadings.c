@@ -144,6 +144,18 @@ static struct bytes describe_grounds_for_objection(struct memory_pool *pool, uns
     return text;
 }
 
+/* A defendant names his exhibit in the first person, which a court does not use. The sentence says
+ * whose it is, so a leading 我的 goes. Any other such name is quoted. */
+static struct bytes name_defendants_exhibit(struct memory_pool *pool, const char *typed)
+{
+    const struct bytes own = BYTES_LIT("我的");
+    if (bytes_starts(bytes_str(typed), own) && typed[own.n] != 0) typed += own.n;
+    const struct bytes name = draft_sanitise_line(pool, typed);
+    if (strstr(typed, "我") == NULL) return name;
+    return draft_concatenate_texts(pool, draft_concatenate_texts(pool, BYTES_LIT("“"), name),
+                                   BYTES_LIT("”"));
+}
+
 static void add_exhibits_and_objections(const struct case_defendant *d, struct memory_pool *pool,
                                         struct drafted_answer *out)
 {
@@ -151,7 +163,7 @@ static void add_exhibits_and_objections(const struct case_defendant *d, struct m
         if (p->machine_state.kind == PARTY_PAPER_EVIDENCE)
             append_draft_list_item(
                 pool, &out->exhibits,
-                (struct draft_list_item){.what = draft_sanitise_line(pool, p->content.name)});
+                (struct draft_list_item){.what = name_defendants_exhibit(pool, p->content.name)});
         if (p->machine_state.kind == PARTY_PAPER_DISPUTE)
             append_draft_list_item(
                 pool, &out->disputes,

@@ -8,6 +8,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
+#include "litigation/clause_separator.h"
 #include "litigation/loan_event.h"
 #include "litigation/recalculated_claim.h"
 
@@ -178,7 +179,8 @@ static enum gz_err read_plaintiff_consent(const struct decoded_suit  *c,
     m->is_as_requested = consent == PLAINTIFF_BY_REQUEST || strcmp(stated, AS_REQUESTED) == 0;
     m->lacks_consent = consent == PLAINTIFF_NO_CONSENT && stated[0] == 0;
     if (stated[0] == 0) return GZ_OK;
-    TRY(buf_add_all(&remark, stated, p->remark[0] == 0 ? "" : "；", p->remark));
+    TRY(buf_add_all(&remark, stated,
+                    p->remark[0] == 0 ? "" : clause_separator_after(bytes_str(stated)), p->remark));
     p->remark = pool_copy_string(&p->pool, buf_bytes(&remark));
     return pool_check_for_failed_allocation(&p->pool);
 }

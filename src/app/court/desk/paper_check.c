@@ -8,6 +8,7 @@
 #include "app/form/fee_fields.h"
 #include "app/paper_outcome_json.h"
 #include "base/wiped_buf.h"
+#include "litigation/clause_separator.h"
 
 void paper_check_init(struct paper_check *check, const struct case_with_defendants *c,
                       struct operative_part_form definition, struct bytes text,
@@ -138,7 +139,8 @@ static enum gz_err summarise_reasons(struct memory_pool *pool, struct operative_
     TRY(buf_add_str(&text, paper_outcome_label(p)));
     POOL_EACH(remark, p->outcome.remarks)
         if (remark->reason[0] != 0)
-            TRY(buf_add_all(&text, "；", remark->label, "：", remark->reason));
+            TRY(buf_add_all(&text, clause_separator_after(buf_bytes(&text)), remark->label, "：",
+                            remark->reason));
     p->reason = pool_copy_string(pool, buf_bytes(&text));
     return pool_check_for_failed_allocation(pool);
 }

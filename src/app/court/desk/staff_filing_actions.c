@@ -27,6 +27,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/case/jurisdiction_dispute_status.h"
 #include "litigation/case_registration_correction.h"
+#include "litigation/clause_separator.h"
 #include "litigation/working_day_calendar.h"
 #include "store/court/status_webhook_queue.h"
 #include "store/court/case_dispatch_row.h"
@@ -171,7 +172,8 @@ static enum gz_err list_unfixed_defects_as_reason_for_return(
     const json_t *reason;
     size_t        i;
     json_array_foreach(asked->reasons, i, reason)
-        TRY(buf_add_all(&d->remark, i == 0 ? "逾期未补正：" : "；",
+        TRY(buf_add_all(&d->remark,
+                        i == 0 ? "逾期未补正：" : clause_separator_after(buf_bytes(&d->remark)),
                         json_member_str(reason, "detail")));
     TRY(buf_add_byte(&d->remark, 0));
     d->entry.text = (const char *)d->remark.p;

@@ -6,6 +6,7 @@
 #include "base/content_type.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
+#include "litigation/clause_separator.h"
 
 enum { PAPER_MAX = 20 * 1024 * 1024 };
 
@@ -70,5 +71,5 @@ enum gz_err court_paper_describe_appeal(const struct decision_paper *paper, json
 
 enum gz_err court_paper_append_reason(const char *label, const char *reason, struct buf *text)
 {
-    return buf_add_all(text, text->n == 0 ? "" : "；", label, "：", reason);
+    return buf_add_all(text, clause_separator_after(buf_bytes(text)), label, "：", reason);
 }

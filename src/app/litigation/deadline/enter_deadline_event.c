@@ -28,6 +28,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "host/turn.h"
+#include "litigation/clause_separator.h"
 #include "store/evidence/audit.h"
 #include "store/litigation/suit_table.h"
 #include "store/litigation/rights_waiver_request.h"
@@ -342,9 +343,9 @@ static enum gz_err check_attached_decision(const struct deadline_action_request 
     const char *own = reason_of_entry(x);
     TRY(received_decision_check_proof(&shelf, event->kind, x->scan, reason, x->why));
     if (reason[0] == 0) return GZ_OK;
-    return json_put(
-        x->entry, "reason",
-        json_sprintf("%s%s" PAPER_REASON_LABEL "：%s", own, own[0] == 0 ? "" : "；", reason));
+    return json_put(x->entry, "reason",
+                    json_sprintf("%s%s" PAPER_REASON_LABEL "：%s", own,
+                                 clause_separator_after(bytes_str(own)), reason));
 }
 
 /* Sets x->entry and *out. The event's texts are in `others`, which must be empty. */

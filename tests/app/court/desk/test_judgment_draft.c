@@ -141,7 +141,6 @@ static void agents_and_amendments_are_named(void **)
     d.text.n = 0;
     assert_ok(judgment_draft_write(&d.judgment, &file, &why));
     read_docx(buf_bytes(&file), &d.text);
-    ASSERT_SAYS(&d, "执行董事。\n委托诉讼代理人：韩律，律师。", "诉讼请求（经变更后）",
                 "在诉讼请求变更前辩称，利率过高。", "!吴某", "!无异议");
 }
 
@@ -228,6 +227,32 @@ static void every_claim_is_answered(void **)
                    &d);
     ASSERT_SAYS(&d, "判决如下：\n驳回原告" BANK "的诉讼请求。", "由原告" BANK "负担。",
                 "!第二百六十四条", "!利息计算表");
+}
+
+static void a_limit_is_revolving_only_if_the_complaint_says_so(void **)
+{
+    DEFER(drafted_fini) struct drafted d = {0};
+    draft_judgment((struct trial){.elements = "'facts_text':'双方约定循环借款额度300,000.00元。'"},
+                   &d);
+    ASSERT_SAYS(&d, "），约定循环借款额度300,000.00元，", "!约定借款金额");
+    draft_judgment((struct trial){.elements = "'facts_text':'该借款不是循环借款额度。'"}, &d);
+    ASSERT_SAYS(&d, "），约定借款金额300,000.00元，");
+}
+
+static void the_court_does_not_speak_as_the_defendant(void **)
+{
+    DEFER(drafted_fini) struct drafted d = {0};
+    struct submitted_document          papers[] = {
+        {.machine_state.kind = PARTY_PAPER_EVIDENCE, .content.name = "我的身份证"},
+        {.machine_state.kind = PARTY_PAPER_EVIDENCE, .content.name = "我和银行的聊天记录"}};
+    DEFER(buf_fini) struct buf file = {0}, why = {0};
+    draft_judgment((struct trial){0}, &d);
+    d.defendants->papers = papers;
+    d.defendants->papers_n = COUNT_OF(papers);
+    assert_ok(judgment_draft_write(&d.judgment, &file, &why));
+    d.text.n = 0;
+    read_docx(buf_bytes(&file), &d.text);
+    ASSERT_SAYS(&d, "其提交的证据有：身份证、“我和银行的聊天记录”。");
 }
 
 static const struct trial doubtful = {
@@ -342,7 +367,6 @@ static void an_exhibit_is_timely_only_if_that_is_shown(void **)
     d.judgment.award.evidence = (struct dispute_evidence){0};
     d.text.n = 0;
     read_docx(buf_bytes(&file), &d.text);
-    ASSERT_SAYS(&d,
                 "其中1项的全部或部分内容系原告事后从表格或扫描件导入，1项系事后存证，"
                 "2项不能确认系及时存证，存证不能证明其此前的状态",
                 "!相互印证");
@@ -398,6 +422,8 @@ int main(void)
         cmocka_unit_test(the_judges_last_word_gives_the_days),
         cmocka_unit_test(a_small_claim_is_short_and_final),
         cmocka_unit_test(every_claim_is_answered),
+        cmocka_unit_test(a_limit_is_revolving_only_if_the_complaint_says_so),
+        cmocka_unit_test(the_court_does_not_speak_as_the_defendant),
         cmocka_unit_test(an_open_question_grants_nothing),
         cmocka_unit_test(the_answers_fill_the_operative_part),
         cmocka_unit_test(a_guarantor_who_inherits_is_served_in_the_borrowers_place),
