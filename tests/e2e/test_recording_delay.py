@@ -10,27 +10,30 @@ from datetime import date, datetime, time, timedelta
 
 from support.consortium import Checks
 from support.court.court_client import PDF, CourtPlatform, FilingClient, build_filing, sm3
-from support.documents.minimal_files import jpeg, pdf, png
+from support.documents.minimal_files import jpeg, pdf
+from support.documents.self_checking_html import open_embedded_archive
 from support.evidence_client import Api
 from support.loans.scripted_loan import ScriptedLoan
 from support.suits.imported_suits import ImportedSuits
 from support.suits.settlements import pdf_text
 from support.waiting import until
-from support.year.simulation import set_simulated_date, simulated_unix_time, write_litigation_settings
+from support.year.simulation import set_simulated_date, simulated_unix_time
 
+from agreements import SENSITIVE
 from events import Original
 from interest import EQUAL_PRINCIPAL
 from loan_life import ACCELERATION, LETTER, draw, notify, pay
 from loans import yuan
 from parties import make_guarantor
-from signing import name_party
+from signing import grant, name_party, recognise_card
+from suit_facts import suit_facts
 
 SIGNED, PAID, CALLED = date(2026, 3, 10), date(2026, 4, 21), date(2026, 5, 26)
-MORNING_AFTER, FILED = PAID + timedelta(1), CALLED + timedelta(2)
+MORNING_AFTER, FILED = CALLED + timedelta(1), CALLED + timedelta(3)
 HEARD = date(2026, 6, 30)
-DAYS = [SIGNED, PAID, MORNING_AFTER, CALLED, FILED]
+DAYS = [SIGNED, PAID, CALLED, MORNING_AFTER, FILED]
 NOTES, REPAYMENTS, TABLE, BOOKS = "借据及放款记录", "还款明细", "利息计算表", "欠款明细"
-MORTGAGE, CONTRACT = "抵押合同及登记证明", "合同》"
+MORTGAGE, CONTRACT = "抵押材料", "合同》"
 # For each part of a loan's life, a word from the name of each exhibit that rests on it.
 RESTING_ON = {
     "contract": [CONTRACT, NOTES, REPAYMENTS, TABLE],
@@ -46,40 +49,42 @@ RESTING_ON = {
     "identity check": ["签约身份核验记录"],
     "credit inquiry": [],
 }
+EXTENSIONS = {b"PDF": "pdf", b"\xd8\xff\xe0": "jpg"}
 check = Checks()
 
 
 class MortgagedLoan(ScriptedLoan):
     """Its second note is repaid with the first instalment of the other. `parts` has its records by
     the keys of RESTING_ON. If it is `on_books`, the records do not explain its balance."""
-    lacks_facts, undrawn_fen = False, 5_000_000
+    undrawn_fen = 5_000_000
 
     def __init__(self, number, seed, *, on_books=False):
         super().__init__(number, SIGNED, 10, seed=seed)
         self.on_books, self.pushed_on = on_books, {}
         rng, loan, diary = self.rng, self.loan, self.diary
+        kinds = {"contract": "loan.contract", "credit inquiry": "credit", "plan": "loan.repayment_",
+                 "drawdown": "loan.drawdown", "identity check": "identity.check"}
         self.parts = {part: [e for e in diary.events if e.kind.startswith(kind)]
-                      for part, kind in (("contract", "loan.contract"), ("credit inquiry", "credit"),
-                                         ("drawdown", "loan.drawdown"),
-                                         ("plan", "loan.repayment_plan"),
-                                         ("identity check", "identity.check"))}
+                      for part, kind in kinds.items()}
+        self.parts["contract"][0].values["sub_branch"] = "青棠支行"  # One court hears all suits.
         self.mortgage(make_guarantor(rng, 2_000_000 + number))
-        second, note = draw(rng, loan, diary, 2, self.undrawn_fen, loan.signed + timedelta(minutes=9))
+        second, note = draw(rng, loan, diary, 2, self.undrawn_fen,
+                            loan.signed + timedelta(minutes=9))
         morning = datetime.combine(PAID, time(10))
         pay(rng, loan, diary, second, note, morning,
             sum(note.due(PAID)[:3]) + note.not_due(PAID)[0] + note.principal)
         self.parts["repayment of the settled note"] = diary.events[-1:]
         pay(rng, loan, diary, self.note_number, self.note, morning, sum(self.note.due(PAID)))
         self.parts["repayment"] = diary.events[-1:]
-        balance = diary.add("loan.balance", datetime.combine(PAID, time(23, 59)), {
-            "note_no": self.note_number, "balance.interest": "0.00",
-            "balance": yuan(self.note.principal - 1_000_000 * on_books)})
-        self.parts["balance that starts the claim" if on_books else "balance"] = [balance]
         for part, what in (("reminder", LETTER), ("acceleration", ACCELERATION)):
-            notify(rng, loan, diary, self.note_number, self.note, datetime.combine(CALLED, time(10)),
-                   what)
+            notify(rng, loan, diary, self.note_number, self.note,
+                   datetime.combine(CALLED, time(10)), what)
             diary.events[-1].values["notice_no"] += part[0].upper()
             self.parts[part] = diary.events[-1:]
+        balance = diary.add("loan.balance", datetime.combine(CALLED, time(23, 59)), {
+            "note_no": self.note_number, "balance.interest": yuan(sum(self.note.due(CALLED)[:3])),
+            "balance": yuan(self.note.principal - 1_000_000 * on_books)})
+        self.parts["balance that starts the claim" if on_books else "balance"] = [balance]
         for event in diary.events:
             self.pushed_on[event.number] = MORNING_AFTER if event is balance else event.at.date()
 
@@ -88,15 +93,16 @@ class MortgagedLoan(ScriptedLoan):
 
     def mortgage(self, owner):
         at = self.loan.signed
+        grant(self.rng, self.loan, self.diary, SENSITIVE, at - timedelta(minutes=5), owner)
+        recognise_card(self.rng, self.diary, owner, f"{self.loan.number}-owner", at)
         name_party(self.diary, at, "抵押人", owner.name, owner)
         self.diary.events[-1].values |= {
             "security.object": f"{owner.address}房产", "security.signed_on": str(SIGNED),
             "security.registered": "正式", "security.is_max": "否", "security.in_contract": "否"}
         self.scans = [pdf(f"{self.loan.number} contract"), jpeg(f"{self.loan.number} certificate")]
-        files = [("身份证件", png(owner.id_number)), *(("抵押或质押材料", one) for one in self.scans)]
-        self.parts["scan"] = [
-            self.diary.add("loan.paper", at, {"paper": paper, "subject.number": owner.id_number,
-                                              "file/1": content}) for paper, content in files][1:]
+        paper = {"paper": "抵押或质押材料", "subject.number": owner.id_number}
+        self.parts["scan"] = [self.diary.add("loan.paper", at, {**paper, "file/1": scan})
+                              for scan in self.scans]
 
     def draw_again(self):
         """Takes the room that the settled note has left, and is called in with the first note."""
@@ -127,7 +133,7 @@ def as_item(loan, event, folder):
                 value.draw(path, *value.about)
             value = path.read_bytes()  # noqa: PLW2901
         if isinstance(value, bytes):
-            files.append({"field": name, "name": "原件",
+            files.append({"field": name, "name": f"原件.{EXTENSIONS[value[1:4]]}",
                           "content_base64": base64.b64encode(value).decode()})
         elif value and name.endswith("_at"):
             fields[name] = f"{datetime.fromisoformat(value[:19]) - timedelta(hours=2):%FT%T}+08:00"
@@ -140,7 +146,10 @@ def as_item(loan, event, folder):
 class PushingBank(ImportedSuits):
     def __init__(self, chain, loans):
         super().__init__(chain, SIGNED)
-        write_litigation_settings(self.world.bank.parent / "suits.json", loans)
+        settings = suit_facts([one.loan for one in loans])
+        for matter in settings["matters"]:
+            del matter["collateral"]  # It comes from the records.
+        (self.world.bank.parent / "suits.json").write_text(json.dumps(settings), "utf-8")
         for day in DAYS:
             if day != SIGNED:
                 self.go_to(day)
@@ -154,7 +163,7 @@ class PushingBank(ImportedSuits):
             answers = Api(self.chain).post(lines, "/v1/evidence/batches",
                                            Content_Type="application/x-ndjson")[2]
             refused = [one for one in map(json.loads, answers.splitlines()) if one["status"] != 201]
-            assert not refused, refused
+            assert not refused, refused[:5]
         self.submit()
 
     def sue_on(self, loan):
@@ -199,14 +208,19 @@ def check_punctual(bank, loan, suit, page):
     bound = named(page["evidence"], MORTGAGE)
     files = f"filings/ccb.sd/{suit}/files"
     check("the clerk opens the scans of the timely binding",
-          bound["fixing"]["short"] == "原始记录当日存证" and bound["fixing"]["happened"] == str(SIGNED)
+          bound["fixing"]["short"] == "原始记录当日存证"
+          and bound["fixing"]["happened"] == str(SIGNED)
           and [bank.clerk.ask(f"{files}/{one['scan']}") for one in bound["records"]] == loan.scans,
           bound)
-    check("the case's download has them", "所合订的扫描件2" in bank.clerk.ask(f"{files}/case.html").decode())
+    with open_embedded_archive(bank.clerk.ask(f"{files}/case.html")) as archive:
+        check("the case's download has them",
+              set(loan.scans) <= {archive.read(name) for name in archive.namelist()})
     listed = "".join(pdf_text(bank.officer.ask(f"suits/{suit}/papers/evidence-list.pdf")).split())
-    check("the evidence list calls nothing late", "当日存证" in listed and "延迟" not in listed, listed)
+    check("the evidence list calls nothing late",
+          "当日存证" in listed and "延迟" not in listed, listed)
     check("the court repeats the claim without the balance and the reminder",
-          all(bank.checks(suit)[what]["result"] == "matches" for what in ("本金", "期内利息", "罚息")),
+          {one["what"] for one in page["checks"] if one["result"] == "matches"}
+          >= {"本金", "期内利息", "罚息"},
           page["checks"])
 
 
@@ -214,12 +228,15 @@ def check_judgment(bank, loan, suit):
     bank.register(suit, HEARD)
     bank.go_to(HEARD)
     bank.hear(suit)
+    for issue in bank.contest(suit)["issues"]:
+        if issue["is_open"]:
+            bank.find(suit, "save", issue=issue["key"], result="proved", text="已核对原件")
     text = bank.judgment(suit)
     check("the judgment has the revolving limit, and calls nothing late",
           "），约定循环借款额度450,000.00元" in text and "经核验均与链上存证一致" in text
           and "事后存证" not in text and "及时存证" not in text, text)
     check("its table names the notes as the complaint does",
-          f"借据{loan.sued_notes[1]} 本金\n\n\n\n80,000.00元" in text
+          f"借据{loan.sued_notes[1]}本金80,000.00元" in "".join(text.split())
           and f"借据{loan.sued_notes[0]} 罚息" in text and "借据1" not in text, text)
 
 
@@ -274,7 +291,8 @@ def main():
         check_punctual(bank, punctual, suit, check_delay(bank, suit, "no record", 0))
         page = check_delay(bank, bank.sue_on(on_books), "a balance of the next morning", 0)
         check("a claim from it is on time, but not of the same day",
-              named(page["evidence"], BOOKS)["fixing"]["short"] == "原始记录按时存证", page["evidence"])
+              named(page["evidence"], BOOKS)["fixing"]["short"] == "原始记录按时存证",
+              page["evidence"])
         for part, loan in delayed.items():
             check_delay(bank, bank.sue_on(loan), part, delays[part])
         check_other_scans(SimulatedFiler(chain.court_port, chain.keys[0]), suit, punctual)

@@ -141,6 +141,7 @@ static void agents_and_amendments_are_named(void **)
     d.text.n = 0;
     assert_ok(judgment_draft_write(&d.judgment, &file, &why));
     read_docx(buf_bytes(&file), &d.text);
+    ASSERT_SAYS(&d, "执行董事。\n委托诉讼代理人：韩律，律师。", "诉讼请求（经变更后）",
                 "在诉讼请求变更前辩称，利率过高。", "!吴某", "!无异议");
 }
 
@@ -367,6 +368,7 @@ static void an_exhibit_is_timely_only_if_that_is_shown(void **)
     d.judgment.award.evidence = (struct dispute_evidence){0};
     d.text.n = 0;
     read_docx(buf_bytes(&file), &d.text);
+    ASSERT_SAYS(&d,
                 "其中1项的全部或部分内容系原告事后从表格或扫描件导入，1项系事后存证，"
                 "2项不能确认系及时存证，存证不能证明其此前的状态",
                 "!相互印证");
