@@ -8,6 +8,7 @@
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/stopped_debt.h"
 #include "app/litigation/history/state/debt_stop.h"
+#include "app/litigation/history/views/suit_papers.h"
 #include "app/litigation/judged/balance_entry.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"

@@ -21,6 +21,7 @@
 #include "app/litigation/deadline/validate_manual_event.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/form/input_form.h"
+#include "app/litigation/history/views/suit_papers.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/party_named_in_record.h"
 #include "base/refusal.h"
@@ -335,7 +336,8 @@ static enum gz_err check_attached_decision(const struct deadline_action_request 
 {
     static const struct form_field fields[] = {RECEIVED_DECISION_REASON_FIELD, {0}};
     DEFER(form_fini) struct form   form = {.body = x->input};
-    const struct decision_shelf    shelf = {x->context.bank, x->context.db, x->deadlines->history,
+    const struct decision_shelf    shelf = {paper_reader_of_store(x->context.bank, x->context.db),
+                                            x->deadlines->history,
                                             loan_event_text_as_c_string(event->suit)};
     if (!received_decision_comes_with(event->kind)) return GZ_OK;
     TRY(form_read(&form, fields, x->why));

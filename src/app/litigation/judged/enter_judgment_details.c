@@ -10,6 +10,7 @@
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/views/suit_papers.h"
 #include "app/litigation/judged/officer_form.h"
 #include "app/litigation/judged/parse_operative_part_form.h"
 #include "base/refusal.h"

@@ -8,6 +8,7 @@
 #include "app/litigation/history/debt/filed_claim.h"
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/views/suit_papers.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/judged/court_settlement_from_plan.h"
 #include "app/litigation/judged/open_priorities.h"

@@ -3,6 +3,8 @@
 #pragma once
 #include "app/litigation/history/debt/filed_claim.h"
 #include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/litigation_context.h"
+#include "app/litigation/suit/lazy_loaded_suit.h"
 
 struct judgment_debtor {
     struct liable_party judged;

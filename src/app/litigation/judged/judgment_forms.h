@@ -20,7 +20,7 @@ struct decided_suit_context {
 };
 static inline struct decision_shelf decided_suit_shelf(const struct decided_suit_context *s)
 {
-    return (struct decision_shelf){s->bank, s->db, s->history, s->reference};
+    return (struct decision_shelf){paper_reader_of_store(s->bank, s->db), s->history, s->reference};
 }
 
 /* Returns the day of the decision whose orders staff would now enter. */

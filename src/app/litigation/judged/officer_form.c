@@ -10,6 +10,7 @@
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/debt/claim_beside_paper.h"
 #include "app/litigation/history/debt/filed_claim.h"
+#include "app/litigation/history/views/suit_papers.h"
 #include "app/litigation/judged/officer_fees.h"
 #include "app/litigation/judged/parse_operative_part_form.h"
 #include "base/refusal.h"

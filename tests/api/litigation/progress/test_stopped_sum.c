@@ -226,7 +226,7 @@ static bool is_stopped_by_differing_paper(struct judged_desk *d)
     read_debt(d);
     debt_stop_add(d->history, d->history->suits.all,
                   (struct debt_stop){STOP_PAPER_DIFFERS, day_of_text("2025-06-20"), .source = "x"});
-    assert_ok(debt_stop_finish_history(d->history));
+    assert_ok(debt_stop_finish_history(&(struct loan_sources){0}, d->history));
     return has_task(d, CHECK_SUM_STOPPED);
 }
 

@@ -85,7 +85,7 @@ struct manual_form_field_spec {
  * Returns false at the end of the list. */
 bool manual_entry_form_next_field(struct bytes *rest, struct manual_form_field_spec *out);
 
-/* The forms (manual_event_forms.h) in which staff add to a loan's property (case_property.h). Their
+/* The forms in which staff add to a loan's property (case_property.h). Their
  * entries are no events, and change no period. */
 
 #define AUCTION_SOLD_WORD "成交" /* Records store it. */

@@ -5,4 +5,5 @@ app_sources += files(
   'manual_event_forms.c',
   'repayment_settlement_store.c',
   'staff_judgment_entries.c',
+  'stored_papers.c',
 )

@@ -91,8 +91,8 @@ json_t *judgment_entries_of_suit(const struct loan_facts *f, const char *suit);
 /* Returns a new JSON object with the fields of the case.judgment record that stores this entry. */
 json_t *judgment_entry_to_record_fields(const json_t *entry);
 
-/* An operative part as the bank stores it, in a record of the kind case.judgment
- * (staff_judgment_entries.h). The record's `fee` is only what the defendants pay to the bank. */
+/* An operative part as the bank stores it, in a record of the kind case.judgment. The
+ * record's `fee` is only what the defendants pay to the bank. */
 
 /* Decodes a stored operative part. Its texts are borrowed from `stored`, and its lists are in the
  * pool. Returns false if a rate cannot be parsed; the other members of *out are still set. */

@@ -2,19 +2,13 @@
 
 #include <string.h>
 
-#include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/cache/loan_history_json.h"
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/state/upgrade_mark.h"
-#include "app/litigation/litigation_context.h"
-#include "app/record/loan_text_encryption.h"
 #include "base/beijing.h"
-#include "base/wiped_buf.h"
-#include "host/host.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
-#include "store/litigation/loan_history_cache.h"
 
 /* A history may have been waiting for its refresh, and `seen_seq` is then 0. It has still seen the
  * records that it names, and those that came before its day. */
@@ -32,22 +26,6 @@ static struct identifier_list list_new_records(const struct loan_facts *f, uint6
         POOL_APPEND(pool, records, &id);
     }
     return records;
-}
-
-/* GZ_MISSING: the previous release left no history of the loan. */
-static enum gz_err read_earlier_history(const struct litigation_context *l, int64_t loan_id,
-                                        uint64_t *seen_seq, struct buf *text,
-                                        struct loan_history **out)
-{
-    DEFER(buf_fini) struct buf sealed = {0};
-    TRY(cached_history_get_before_upgrade(l->db, loan_id, seen_seq, &sealed));
-    {
-        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-        TRY(loan_text_decrypt(l->bank, l->db, loan_id, CACHED_HISTORY_ABOUT, buf_bytes(&sealed),
-                              text));
-    }
-    DEFER(json_unref) json_t *json = json_parse(buf_bytes(text));
-    return loan_history_decode(json, out);
 }
 
 static void copy_payments(const struct suit_in_history *old, struct upgrade_mark *mark,
@@ -202,23 +180,20 @@ static enum gz_err drop_mark_if_ended(struct suit_repayment_filter  scope,
     return pool_check_for_failed_allocation(&scratch);
 }
 
-enum gz_err upgrade_mark_add_to_history(const struct litigation_context *l,
-                                        const struct loan_facts         *f,
-                                        const struct loan_calc_result *a, struct loan_history *h)
+enum gz_err upgrade_mark_add_to_history(const struct loan_sources *s, struct loan_history *h)
 {
     DEFER(loan_history_free) struct loan_history *earlier = NULL;
-    DEFER(wiped_buf_fini) struct buf              text = {0};
-    uint64_t                                      seen_seq = 0;
-    if (loan_newest_record_of_kind(f, JUDGMENT_KIND, 0) == NULL) return GZ_OK;
-    const enum gz_err e = read_earlier_history(l, f->matter_id, &seen_seq, &text, &earlier);
-    if (e == GZ_CORRUPT)
-        log_line(LOG_WARNING, "screening",
-                 "unreadable history from before the upgrade: matter=%lld",
-                 (long long)f->matter_id);
-    if (e == GZ_MISSING || e == GZ_CORRUPT) return GZ_OK;
+    const struct bytes                            text = buf_bytes(&s->earlier_history);
+    if (text.n == 0) return GZ_OK;
+    DEFER(json_unref) json_t *json = json_parse(text);
+    const enum gz_err         e = loan_history_decode(json, &earlier);
+    if (e == GZ_CORRUPT) {
+        loan_sources_log_unreadable_history(s);
+        return GZ_OK;
+    }
     TRY(e);
     const struct identifier_list new_records =
-        list_new_records(f, seen_seq, buf_bytes(&text), earlier->day, &h->pool);
+        list_new_records(s->facts, s->earlier_seq, text, earlier->day, &h->pool);
     POOL_EACH(suit, h->suits) {
         const struct suit_in_history *old =
             loan_history_suit_by_reference(earlier, suit->reference);
@@ -226,8 +201,9 @@ enum gz_err upgrade_mark_add_to_history(const struct litigation_context *l,
         suit->upgrade = take_mark(earlier, old, &h->pool);
         suit->upgrade.new_records = new_records;
         if (new_records.n == 0) continue;
-        TRY(drop_mark_if_ended(suit_repayment_filter_build(f, a, h, suit->reference), old,
-                               &suit->upgrade));
+        TRY(drop_mark_if_ended(
+            suit_repayment_filter_build(s->facts, s->calculation, h, suit->reference), old,
+            &suit->upgrade));
     }
     return GZ_OK;
 }

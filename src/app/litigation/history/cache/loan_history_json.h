@@ -1,6 +1,13 @@
-/* Converts a loan's history to and from JSON, so that it can be cached for list pages. In the JSON,
- * "suits" is an object keyed by reference, and events have the input format of `guzheng calc
- * deadlines`. */
+/* The room `cache` converts a history to and from JSON, so that the lists need not build one for
+ * each loan. It decides nothing. It may ask the rooms before it, and has `settle` restore a
+ * decision's terms. A new member that a list or a debt needs gets a row in this module's tables.
+ *
+ * Suppose that a judgment orders 80,000 yuan and 7 yuan a day. The cache holds these orders and the
+ * payments, but no total. So a history that was cached ten days ago gives a debt that is 70 yuan
+ * higher today, without a record being read.
+ *
+ * In the JSON, "suits" is an object keyed by reference, and events have the input format of
+ * `guzheng calc deadlines`. The next release reads it too (upgrade_mark.h). */
 #pragma once
 #include "app/litigation/history/state/history.h"
 

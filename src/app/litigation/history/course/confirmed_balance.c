@@ -4,7 +4,6 @@
 #include "app/litigation/history/course/suit_progress.h"
 #include "host/json_type_conversions.h"
 #include "litigation/suit_draft_state.h"
-#include "store/people/user_account.h"
 
 const struct balance_component confirmed_balance_components[OWED_BALANCES] = {
     [OWED_COURT_FEE] = {"fee", "诉讼费"},
@@ -165,21 +164,6 @@ enum gz_err confirmed_balance_describe_interest(const struct confirmed_balance *
         TRY(buf_add_all(out, "，并以欠付的期内利息为基数，按", r->compound_rate.assumed_period,
                         b->compound_text));
     return buf_add_str(out, "计算至实际清偿之日");
-}
-
-static enum gz_err name_author(struct db *db, const struct judgment_entry *e, const char *role,
-                               struct buf *out)
-{
-    struct account a;
-    const bool     is_known = account_get(db, bytes_str(e->entered.account), &a) == GZ_OK;
-    return buf_add_all(out, role, is_known ? a.person : e->entered.account);
-}
-
-enum gz_err confirmed_balance_name_authors(struct db *db, const struct confirmed_balance *b,
-                                           struct buf *out)
-{
-    TRY(name_author(db, b->entry, "经办人", out));
-    return b->approval == NULL ? GZ_OK : name_author(db, b->approval, "，复核人", out);
 }
 
 bool debt_stop_is_answered(const struct suit_in_history *suit, const struct debt_stop *stop)

@@ -3,7 +3,6 @@
 #pragma once
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/state/history.h"
-#include "store/db/statement.h"
 
 #define NOTED_BESIDE_ORDERS "balances_beside_orders"
 
@@ -47,9 +46,5 @@ bool confirmed_balance_is_beside_orders(const struct suit_in_history *suit,
 const char *confirmed_balance_delay_label(const struct confirmed_balance *b);
 /* Appends which interest runs on, without a full stop. */
 enum gz_err confirmed_balance_describe_interest(const struct confirmed_balance *b, struct buf *out);
-/* Appends the names of those who entered and approved the balance. */
-enum gz_err confirmed_balance_name_authors(struct db *db, const struct confirmed_balance *b,
-                                           struct buf *out);
-
 /* Whether a reviewer has agreed to that, or approved a balance for the cause. */
-bool debt_stop_is_answered(const struct suit_in_history *suit, const struct debt_stop *stop);
+bool        debt_stop_is_answered(const struct suit_in_history *suit, const struct debt_stop *stop);

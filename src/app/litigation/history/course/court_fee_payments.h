@@ -1,6 +1,6 @@
 /* Interprets payments of court fees. A payment that staff have entered stops the reminders to pay.
- * Only the court's confirmation ends the deadline, unless the notice was entered with its sum
- * (court_fee_payments.h). This module does no I/O. */
+ * Only the court's confirmation ends the deadline, unless the notice was entered with its sum.
+ * This module does no I/O. */
 #pragma once
 #include "app/litigation/history/state/history.h"
 #include "base/date.h"

@@ -1,18 +1,10 @@
 #include "app/litigation/history/course/received_decision.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
-#include "app/litigation/suit/filing_encryption.h"
-#include "app/litigation/suit/suit_as_filed.h"
-#include "app/loan/verify_evidence.h"
-#include "base/content_type.h"
-#include "base/text.h"
-#include "base/wiped_buf.h"
-#include "base/words.h"
-#include "document/recognition/poppler_pdf_tools.h"
-#include "store/litigation/court_document.h"
 
 static const struct entry_with_paper entries_with_paper[] = {
     {EVENT_DECIDED, DECIDED_IN_FIRST_INSTANCE, DECIDED_BY_JUDGMENT, RESULT_JUDGMENT},
@@ -97,43 +89,12 @@ struct received_decisions received_decision_list(const struct decision_shelf *sh
 
 /* --- reading a stored paper ------------------------------------------------------------------- */
 
-static enum gz_err read_court_pdf(const struct decision_shelf    *shelf,
-                                  const struct received_decision *stored, struct buf *out)
-{
-    DEFER(court_document_fini) struct court_document document = {0};
-    DEFER(suit_fini) struct suit                     row = {0};
-    DEFER(suit_filings_fini) struct suit_filings     filings = {0};
-    struct hash                                      sm3;
-    if (text_from_hex(bytes_str(stored->key), sm3.b, sizeof sm3.b) != GZ_OK) return GZ_MISSING;
-    TRY(court_document_get(shelf->db, stored->filing_id, sm3, &document));
-    TRY(suit_get(shelf->db, bytes_str(shelf->suit), &row));
-    TRY(suit_filings_load_without_statuses(shelf->db, row.id, &filings));
-    return filing_attachment_decrypt(shelf->bank, shelf->db,
-                                     (struct filing_attachment){&filings.first_instance->row, sm3},
-                                     buf_bytes(&document.encrypted_content), out);
-}
-
-static enum gz_err read_text_layer(struct bytes file, struct decision_paper *out)
-{
-    return content_is_pdf(file) ? pdf_tool_extract_plain_text(file, &out->text) : GZ_OK;
-}
-
 enum gz_err received_decision_read(const struct decision_shelf    *shelf,
                                    const struct received_decision *stored,
                                    enum scan_treatment scans, struct decision_paper *out)
 {
-    DEFER(wiped_buf_fini) struct buf file = {0}, why = {0};
-
-    const struct bytes key = bytes_str(stored->key);
-    enum gz_err        e = stored->filing_id != 0
-                               ? read_court_pdf(shelf, stored, &file)
-                               : evidence_read_first_file(shelf->bank, shelf->db, key, &file);
-    if (e == GZ_OK)
-        e = scans == SCANS_ARE_RECOGNISED ? decision_paper_read(buf_bytes(&file), out, &why)
-                                          : read_text_layer(buf_bytes(&file), out);
-    if (e == GZ_OK || e == GZ_MISSING || e == GZ_MEMORY) return e;
-    out->text.n = 0;
-    return e == GZ_BUSY || e == GZ_IO ? GZ_BUSY : GZ_OK;
+    const struct stored_paper paper = {shelf->suit, stored->key, stored->filing_id};
+    return shelf->reader.read(&shelf->reader, &paper, scans, out);
 }
 
 /* Gives the text of the first copy that has one. It stays empty if there is none. */
@@ -185,58 +146,4 @@ enum gz_err received_decision_gather(const struct decision_shelf *shelf, enum sc
         POOL_APPEND(pool, out->rulings, &text);
     }
     return pool_check_for_failed_allocation(pool);
-}
-
-/* --- checking an uploaded paper --------------------------------------------------------------- */
-
-enum gz_err received_decision_check(const struct decision_shelf *shelf, struct expected_paper step,
-                                    struct decision_paper *paper, struct buf *why)
-{
-    DEFER(pool_fini) struct memory_pool            pool = {0};
-    DEFER(suit_fini) struct suit                   row = {0};
-    DEFER(suit_as_filed_fini) struct suit_as_filed on_file = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit     loaded =
-        loaded_suit_init(shelf->bank, shelf->db, &row);
-    const struct suit_in_history *suit =
-        loan_history_suit_by_reference(shelf->history, shelf->suit);
-    struct {
-        const char **all;
-        size_t       n;
-    } names = {0};
-    enum gz_err e = suit_get(shelf->db, bytes_str(shelf->suit), &row);
-    if (e == GZ_OK) e = suit_as_filed_read(&loaded, &on_file);
-    if (e != GZ_MISSING) TRY(e);
-    POOL_EACH(party, shelf->history->parties) POOL_APPEND(&pool, names, &party->name);
-    TRY(pool_check_for_failed_allocation(&pool));
-    step.case_number = suit->case_number;
-    step.appeal_number = suit->course.appeal_number;
-    step.docket = e == GZ_OK ? &on_file.status.progress.docket : NULL;
-    step.defendants = names.all;
-    step.defendants_n = names.n;
-    return decision_paper_check(paper, &step, why);
-}
-
-static bool is_proof_of_service(const struct judgment_heading *head)
-{
-    return head->title == TITLE_OTHER &&
-           (head->other_title[0] == 0 ||
-            words_any_in(bytes_str(head->other_title),
-                         WORDS("送达", "回证", "公告", "证明", "笔录")));
-}
-
-enum gz_err received_decision_check_proof(const struct decision_shelf *shelf,
-                                          enum loan_event_kind event, struct bytes proof,
-                                          const char *reason, struct buf *why)
-{
-    DEFER(decision_paper_fini) struct decision_paper paper = {0};
-    const struct entry_with_paper                   *row = find_entry_with_paper(event);
-    if (row == NULL || proof.n == 0) return GZ_OK;
-    TRY(decision_paper_read(proof, &paper, why));
-    if (is_proof_of_service(&paper.heading)) return GZ_OK;
-    const bool may_be_of_appeal = row->instance == DECIDED_IN_SECOND_INSTANCE ||
-                                  (row->instance == DECIDED_IN_UNKNOWN_INSTANCE &&
-                                   suit_judgment_is_appealed(shelf->history, shelf->suit));
-    const struct expected_paper step = {may_be_of_appeal ? DOCKET_APPEAL_DECISION : DOCKET_DECISION,
-                                        row->title, .reason = reason};
-    return received_decision_check(shelf, step, &paper, why);
 }

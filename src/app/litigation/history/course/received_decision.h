@@ -3,9 +3,9 @@
 #pragma once
 #include "app/decision_paper.h"
 #include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/acts/stored_papers.h"
 #include "app/litigation/history/state/history.h"
 #include "litigation/judged/standing_orders.h"
-#include "store/db/statement.h"
 
 struct entry_with_paper {
     enum loan_event_kind         event;
@@ -18,8 +18,7 @@ const struct entry_with_paper *find_entry_with_paper(enum loan_event_kind event)
 
 /* A suit, and where its papers are stored. All pointers are borrowed. */
 struct decision_shelf {
-    const struct bank         *bank;
-    struct db                 *db;
+    struct paper_reader        reader;
     const struct loan_history *history;
     const char                *suit;
 };
@@ -31,7 +30,6 @@ struct received_decisions    received_decision_list(const struct decision_shelf 
                                                     enum deciding_court_instance instance,
                                                     struct memory_pool          *pool);
 
-enum scan_treatment { SCANS_ARE_RECOGNISED, SCANS_STAY_UNREAD };
 /* Reads a stored paper into *out, which must be zeroed. One that does not open has no text.
  * GZ_MISSING: it is not yet downloaded. GZ_BUSY: it cannot be read now. */
 enum gz_err received_decision_read(const struct decision_shelf    *shelf,
@@ -47,14 +45,5 @@ enum gz_err received_decision_gather(const struct decision_shelf *shelf, enum sc
     {PAPER_REASON_KEY, PAPER_REASON_LABEL,                                                         \
      TYPED_TEXT,       .is_optional = true,                                                        \
      .max = 200,       .hint = "系统对所传文书有疑问，而文书无误的，请填写。"}
-/* Holds an uploaded paper against the suit, as decision_paper_check does. `step` has the code, the
- * kind and the reason. */
-enum gz_err received_decision_check(const struct decision_shelf *shelf, struct expected_paper step,
-                                    struct decision_paper *paper, struct buf *why);
 /* Whether the proof of such an entry is usually the decision itself. */
-bool        received_decision_comes_with(enum loan_event_kind event);
-/* Opens and checks the proof of such an entry. A receipt or an envelope is a proof too, and passes.
- * `reason` is the typed PAPER_REASON_KEY. */
-enum gz_err received_decision_check_proof(const struct decision_shelf *shelf,
-                                          enum loan_event_kind event, struct bytes proof,
-                                          const char *reason, struct buf *why);
+bool received_decision_comes_with(enum loan_event_kind event);

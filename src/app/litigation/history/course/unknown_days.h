@@ -1,5 +1,5 @@
 /* The days that a suit lacks. Any suit can lack the time to pay, and an entered or imported one
- * others too. unknown_days.h has their bounds. A record always has a day, so an imported entry
+ * others too. A record always has a day, so an imported entry
  * whose day is unknown is stored with a placeholder and the code below. Its entry and its event
  * have no day: the placeholder only keeps the event in order (`place` in struct loan_event). */
 #pragma once
@@ -46,7 +46,7 @@ unsigned    unknown_days_needed(const struct loan_history *h, const char *suit);
 /* Returns the name of the first day of a set that is not empty. */
 const char *unknown_days_label(unsigned days);
 
-/* An unknown day (unknown_days.h) lies between its known neighbours. The bank's own last days run
+/* An unknown day lies between its known neighbours. The bank's own last days run
  * from the earliest possible day, and what burdens the debtor runs from the latest. These bounds
  * are for calculation: no page or paper may give one as the day itself. */
 

@@ -1,6 +1,5 @@
 #include "app/litigation/history/debt/filed_claim.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "app/litigation/history/acts/loan_sources.h"
@@ -9,12 +8,9 @@
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/settings/suit_settings.h"
-#include "app/litigation/suit/filing_encryption.h"
 #include "app/litigation/suit/loan_obligations.h"
 #include "app/litigation/suit/suit_selection.h"
-#include "app/litigation/suit/suit_versions.h"
 #include "app/loan/books_claim.h"
-#include "app/record/loan_text_encryption.h"
 #include "base/heap_cleanup.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
@@ -24,12 +20,7 @@
 #include "litigation/daily_penalty_interest.h"
 #include "litigation/json_calculation_in_growing_arena.h"
 #include "litigation/judged/operative_part.h"
-#include "store/litigation/motion_row.h"
-
-static json_t *parse_decrypted_json(const struct buf *text)
-{
-    return json_parse(buf_bytes(text));
-}
+#include "litigation/suit_draft_state.h"
 
 /* --- reading the amounts and collateral claimed in the complaint ------------------------------ */
 
@@ -252,12 +243,6 @@ static void read_sued_parties(const struct loan_history *history, const char *re
 
 /* --- updating the claim from supplements and amendments --------------------------------------- */
 
-struct filed_claim_reader {
-    const struct litigation_context *litigation;
-    const struct suit               *suit;
-    struct filed_claim              *current_claim;
-};
-
 /* Copies the claimed amounts from a filing's structured data into `current_claim`. Returns false if
  * the data has no amounts. `seen_seq` becomes the claim's amended_seq. */
 static bool read_sums_of_filing(const json_t *filing_data, uint64_t seen_seq,
@@ -283,106 +268,47 @@ static void apply_amendment(const json_t *filing_data, uint64_t seen_seq, struct
         claim->unamended = before;
 }
 
-/* Reads an amendment's structured data from the motion stored at the bank. That is needed because a
- * filing made on a court's website or at its counter contains only documents. GZ_MISSING: the
- * amendment was filed as a finished PDF, so no motion is stored. */
-static enum gz_err read_motion_filing_data(const struct filed_claim_reader *x,
-                                           const char *reference, json_t **filing_data,
-                                           uint64_t *seen_seq)
+/* An amendment from the counter is skipped if it calculates interest up to an earlier date than the
+ * current claim. */
+static void apply_update(const struct claim_update *update, struct filed_claim *claim)
 {
-    DEFER(motion_row_fini) struct motion_row row = {0};
-    DEFER(wiped_buf_fini) struct buf         text = {0};
-    char about[sizeof MOTION_PART_ABOUT + FILING_REFERENCE_MAX + sizeof "text"];
-    TRY(motion_row_get(x->litigation->db, bytes_str(reference), &row));
-    (void)snprintf(about, sizeof about, MOTION_PART_ABOUT, "text", row.reference);
-    TRY(loan_text_decrypt(x->litigation->bank, x->litigation->db, x->suit->matter_id,
-                          bytes_str(about), buf_bytes(&row.sealed), &text));
-    DEFER(json_unref) json_t *motion = parse_decrypted_json(&text);
-    *filing_data = json_incref(json_path_get(motion, "text/line"));
-    *seen_seq = (uint64_t)json_member_int(motion, "seen_seq");
-    return GZ_OK;
+    const json_t *data = update->data;
+    if (update->kind == CLAIM_AMENDED_AT_COUNTER &&
+        day_of_member(json_object_get(data, "elements"), "interest_until") <
+            days_since_1970_or_zero(claim->interest_until))
+        return;
+    if (update->kind == CLAIM_AMENDED || update->kind == CLAIM_AMENDED_AT_COUNTER)
+        apply_amendment(data, update->seen_seq, claim);
+    else if (!read_sums_of_filing(data, 0, claim) && update->kind == CLAIM_AMENDED_BY_PDF)
+        claim->has_unread_amendment = true;
 }
 
-static enum gz_err update_claim_from_filing(const struct filed_claim_reader *x,
-                                            const struct loaded_filing      *loaded)
+enum gz_err filed_claim_of_papers(const struct claim_papers *papers,
+                                  const struct loan_history *history, const char *reference,
+                                  struct memory_pool *pool, struct filed_claim *out)
 {
-    const struct filing             *f = &loaded->row;
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    DEFER(json_unref) json_t        *filing_data = NULL;
-    const bool                       is_amendment = loaded->kind == FILING_OF_AMENDMENT;
-    const enum court_filing_state    state = loaded->status.progress.state;
-    if (!is_amendment && !filing_is_suit_or_supplement(f)) return GZ_OK;
-    if (loaded->status.stored == NULL || state == COURT_REFUSED || state == COURT_RETURNED)
-        return GZ_OK;
-    uint64_t          seen_seq = 0;
-    const enum gz_err e = is_amendment
-                              ? read_motion_filing_data(x, f->reference, &filing_data, &seen_seq)
-                              : GZ_MISSING;
-    if (e == GZ_OK) apply_amendment(filing_data, seen_seq, x->current_claim);
-    if (e != GZ_MISSING) return e;
-    TRY(filing_decrypt_data(x->litigation->bank, x->litigation->db, f, &text));
-    filing_data = parse_decrypted_json(&text);
-    if (!read_sums_of_filing(filing_data, 0, x->current_claim) && is_amendment)
-        x->current_claim->has_unread_amendment = true;
-    return GZ_OK;
-}
-
-/* Applies the amendments that were submitted at the court's counter, and so are not stored as
- * filings. An amendment is skipped if it calculates interest up to an earlier date than the current
- * claim. */
-static enum gz_err apply_amendments_filed_at_counter(const struct filed_claim_reader *x)
-{
-    DEFER(buf_fini) struct buf list = {0};
-    const struct motion_head  *heads;
-    TRY(motion_heads_of_suit(x->litigation->db, x->suit->id, &list));
-    for (size_t i = 0; i < motion_summaries_as_array(&list, &heads); i++) {
-        DEFER(json_unref) json_t *filing_data = NULL;
-        uint64_t                  seen_seq;
-        if (heads[i].state != MOTION_COUNTER || strcmp(heads[i].kind, "amendment") != 0) continue;
-        TRY(read_motion_filing_data(x, heads[i].reference, &filing_data, &seen_seq));
-        if (day_of_member(json_object_get(filing_data, "elements"), "interest_until") >=
-            days_since_1970_or_zero(x->current_claim->interest_until))
-            apply_amendment(filing_data, seen_seq, x->current_claim);
-    }
-    return GZ_OK;
-}
-
-enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_suit *s,
-                             const struct loan_history *history, struct memory_pool *pool,
-                             struct filed_claim *out)
-{
-    TRY(entered_suit_apply_history(l, s, history));
-    DEFER(key_gate_leave) struct key_gate         *gate = key_gate_enter(l->bank->gate);
-    const struct suit_filings                     *filings;
-    json_t                                        *suit;
-    DEFER(filed_version_fini) struct filed_version filed = {0};
-    TRY(suit_versions_open_filed(s, &filed));
-    TRY(loaded_suit_get_json(filed.suit, &suit));
-    const struct loan_event *decided =
-        suit_last_event_of_kinds(history, s->row->reference, ON(DECIDED));
-    const struct suit_in_history *held = loan_history_suit_by_reference(history, s->row->reference);
+    const json_t            *suit = papers->suit;
+    const struct loan_event *decided = suit_last_event_of_kinds(history, reference, ON(DECIDED));
+    const struct suit_in_history *held = loan_history_suit_by_reference(history, reference);
     *out = (struct filed_claim){
         .sums.fee = money_fen(held->fee.sum) + noticed_fees_of_first_instance(&held->fee_noticed),
-        .lacks_complaint = filed.is_unknown || suit_reference_is_entered(s->row->reference),
+        .lacks_complaint = papers->is_unknown || suit_reference_is_entered(reference),
         .has_own_claims = json_array_size(json_object_get(suit, "own_claims")) > 0,
         .days_to_pay = decided != NULL && decided->has_number ? decided->number : -1};
     out->plaintiff =
         pool_copy_string(pool, json_string_bytes(json_path_get(suit, "plaintiff/name")));
-    read_sued_parties(history, s->row->reference, suit, pool, out);
-    const json_t *complaint = filed.is_unknown ? NULL : suit;
+    read_sued_parties(history, reference, suit, pool, out);
+    const json_t *complaint = papers->is_unknown ? NULL : suit;
     read_claimed_sums(complaint, out);
     read_term_of_claim(complaint, out);
-    read_declaration(history, s->row->reference, complaint, out);
+    read_declaration(history, reference, complaint, out);
     out->notes = sued_notes_decode(complaint, pool);
-    read_due_day(history, s->row->reference, out);
+    read_due_day(history, reference, out);
     out->is_on_books = books_claim_all_due_day(complaint) != 0;
-    TRY(loaded_suit_get_last_record_seq(filed.suit, &out->drafted_seq));
+    out->drafted_seq = papers->drafted_seq;
     read_payments_of_claim(complaint, pool, out);
     TRY(read_claimed_collateral(suit, pool, out));
-    struct filed_claim_reader x = {l, s->row, out};
-    TRY(loaded_suit_get_filings(s, &filings));
-    POOL_EACH(f, *filings) TRY(update_claim_from_filing(&x, f));
-    TRY(apply_amendments_filed_at_counter(&x));
+    POOL_EACH(update, papers->updates) apply_update(update, out);
     return pool_check_for_failed_allocation(pool);
 }
 
@@ -512,44 +438,42 @@ static bool is_party_to_suit(const struct loan_history *h, const char *reference
     return suit_has_current_defendant(h, reference, key);
 }
 
-/* Sets *out to a new suit with the entered defendants and the loan's collateral. */
-static enum gz_err compose_parties_of_suit(const struct litigation_context *l,
-                                           const struct loan_facts *f, const struct loan_history *h,
-                                           const char *reference, json_t **out)
+enum gz_err entered_suit_compose(const struct loan_obligations *o, const json_t *branch,
+                                 const struct loan_history *h, const char *reference, json_t **out)
 {
-    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
+    DEFER(json_unref) json_t *suit = json_copy(o->merged);
     DEFER(json_unref) json_t *defendants = json_array(), *collateral = json_array();
-    TRY(liable_parties_read(l, f, NULL, &o));
-    POOL_EACH(p, o.persons) {
+    POOL_EACH(p, o->persons) {
         const char *key = loan_history_find_party_key(h, bytes_str(p->key));
         if (!p->is_only_in_contract && key != NULL && is_party_to_suit(h, reference, key))
-            TRY(json_append(defendants, suit_selection_defendant(&o, p)));
+            TRY(json_append(defendants, suit_selection_defendant(o, p)));
     }
-    POOL_EACH(s, o.securities)
+    POOL_EACH(s, o->securities)
         if (s->state == SECURITY_CLAIMED) TRY(json_append(collateral, json_incref(s->details)));
-    *out = json_incref(o.merged);
-    TRY(json_put(*out, "defendants", json_incref(defendants)));
-    return json_put(*out, "collateral", json_incref(collateral));
-}
-
-enum gz_err entered_suit_apply_history(const struct litigation_context *l, struct loaded_suit *s,
-                                       const struct loan_history *h)
-{
-    DEFER(loan_facts_fini) struct loan_facts f = {0};
-    DEFER(json_unref) json_t                *suit = NULL;
-    const char                              *reference = s->row->reference;
-    if (!suit_reference_is_entered(reference) || s->is_completed) return GZ_OK;
-    TRY(loan_history_read_records(l, s->row->matter_id, &f));
-    TRY(compose_parties_of_suit(l, &f, h, reference, &suit));
-    const json_t *branch = suit_settings_for_branch(l->settings, &f);
+    TRY(json_put(suit, "defendants", json_incref(defendants)));
+    TRY(json_put(suit, "collateral", json_incref(collateral)));
     if (json_object_update_new(
             suit, JSON_OBJECT_OF(PUT("court", loan_history_suit_by_reference(h, reference)->court),
                                  PUT("contract", JSON_OBJECT_OF(PUT("no", h->contract_no))),
                                  PUT_IF_ANY("plaintiff", json_deep_copy(json_object_get(
                                                              branch, "plaintiff"))))) != 0)
         return GZ_MEMORY;
-    json_decref(s->json);
-    s->json = json_incref(suit);
-    s->is_completed = true;
+    *out = json_incref(suit);
     return GZ_OK;
+}
+
+enum gz_err filed_claim_of_sources(const struct loan_sources *s, const struct loan_history *h,
+                                   const char *reference, struct memory_pool *pool,
+                                   struct filed_claim *out)
+{
+    DEFER(json_unref) json_t  *composed = NULL;
+    const struct claim_papers *stored;
+    TRY(s->read_claim(s, reference, &stored));
+    struct claim_papers papers = *stored;
+    if (suit_reference_is_entered(reference)) {
+        TRY(entered_suit_compose(&s->obligations, suit_settings_for_branch(s->settings, s->facts),
+                                 h, reference, &composed));
+        papers.suit = composed;
+    }
+    return filed_claim_of_papers(&papers, h, reference, pool, out);
 }

@@ -4,10 +4,12 @@
 #include <jansson.h>
 
 #include "app/litigation/history/state/history.h"
-#include "app/litigation/litigation_context.h"
-#include "app/litigation/suit/lazy_loaded_suit.h"
 #include "litigation/judged/continued_claim.h"
 #include "litigation/judged/sued_notes.h"
+
+struct claim_papers;
+struct loan_obligations;
+struct loan_sources;
 
 struct sued_party {
     const char    *key, *name;
@@ -67,14 +69,18 @@ struct filed_claim {
         size_t             n;
     } liable;
 };
-/* Reads the bank's current claim in a suit. Call this outside a transaction. The strings and lists
- * in *out point into `history` and `pool`. */
-enum gz_err         filed_claim_read(const struct litigation_context *l, struct loaded_suit *s,
-                                     const struct loan_history *history, struct memory_pool *pool,
-                                     struct filed_claim *out);
-struct pleaded_sums filed_claim_sums(const struct filed_claim *claim);
-struct judged_sums  filed_claim_judged_sums(const struct filed_claim    *claim,
-                                            const struct operative_part *p);
+/* Calculates the bank's current claim in a suit. The strings and lists in *out point into `history`
+ * and `pool`. Whoever has a loaded suit calls filed_claim_read (suit_papers.h). */
+enum gz_err filed_claim_of_papers(const struct claim_papers *papers,
+                                  const struct loan_history *history, const char *reference,
+                                  struct memory_pool *pool, struct filed_claim *out);
+/* Does the same while a history is built. GZ_MISSING: the suit has no stored row. */
+enum gz_err filed_claim_of_sources(const struct loan_sources *s, const struct loan_history *h,
+                                   const char *reference, struct memory_pool *pool,
+                                   struct filed_claim *out);
+struct pleaded_sums           filed_claim_sums(const struct filed_claim *claim);
+struct judged_sums            filed_claim_judged_sums(const struct filed_claim    *claim,
+                                                      const struct operative_part *p);
 /* Returns how a part would continue the complaint, without the loan's later terms and payments. It
  * is NULL if the part has its own periods. */
 const struct continued_claim *filed_claim_continue(const struct filed_claim    *claim,
@@ -100,7 +106,7 @@ struct sued_notes sued_notes_decode(const json_t *suit, struct memory_pool *pool
 /* Returns a new object, or NULL if out of memory. */
 json_t           *sued_notes_encode(struct sued_notes notes);
 
-/* Puts today's court, plaintiff, defendants and collateral into the JSON of `s`, unless it was
- * drafted here. Call this without the key lock. */
-enum gz_err entered_suit_apply_history(const struct litigation_context *l, struct loaded_suit *s,
-                                       const struct loan_history *h);
+/* Sets *out to the new JSON of an entered suit, with today's court, plaintiff, defendants and
+ * collateral. `branch` has the settings of the loan's sub-branch. */
+enum gz_err entered_suit_compose(const struct loan_obligations *o, const json_t *branch,
+                                 const struct loan_history *h, const char *reference, json_t **out);

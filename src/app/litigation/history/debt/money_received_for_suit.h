@@ -31,8 +31,7 @@ struct suit_repayment_filter {
     /* Repayments count for the suit from this day on, in days since 1970. */
     int32_t                        since_day;
 };
-/* Sets a decided suit's received_payments and waived_fen. The suit must already
- * have the entries that staff made about its judgment. */
+/* Sets a decided suit's received_payments and waived_fen. */
 void suit_collect_received_money(const struct suit_repayment_filter *scope,
                                  struct suit_in_history *suit, struct memory_pool *pool);
 

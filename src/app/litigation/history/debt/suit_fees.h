@@ -6,10 +6,10 @@
 #include "base/buf.h"
 #include "litigation/judged/fee_account.h"
 
-/* Sets suit->fees, and the fee changes of its debt. Call this after suit->part is set. A failed
- * allocation is reported later by loan_history_check_out_of_memory. */
+/* Sets suit->fees, and the fee changes of its debt. A failed allocation is reported later by
+ * loan_history_check_out_of_memory. */
 void        suit_fees_settle(struct loan_history *h, struct suit_in_history *suit);
-/* Settles the suits without an operative part. Call this once their receipts are known. */
+/* Settles the suits without an operative part. */
 void        suit_fees_settle_undecided(struct loan_history *h);
 enum gz_err suit_fees_if_withdrawn(const struct loan_history *h, const struct suit_in_history *suit,
                                    struct fee_account *out);

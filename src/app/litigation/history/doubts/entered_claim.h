@@ -4,6 +4,5 @@
 #pragma once
 #include "app/litigation/history/state/history.h"
 
-/* Adds a check for each such case whose debt has since been paid or has fallen. Call it once the
- * history has its debts. */
+/* Adds a check for each such case whose debt has since been paid or has fallen. */
 enum gz_err entered_claim_check_all(struct loan_history *h);

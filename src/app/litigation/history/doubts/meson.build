@@ -1,5 +1,6 @@
 app_sources += files(
   'entered_claim.c',
+  'history_doubts.c',
   'record_checks.c',
   'stop_tasks.c',
 )

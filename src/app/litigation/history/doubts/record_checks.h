@@ -4,8 +4,8 @@
 #include "app/litigation/history/state/history.h"
 #include "litigation/loan/loan_claim.h"
 
-/* Flags, in the loan's history, the payments that a person must verify. Call this after the rest of
- * the history is built. `calculation` is the loan's debt as calculated from `input`. */
+/* Flags, in the loan's history, the payments that a person must verify. `calculation` is the
+ * loan's debt as calculated from `input`. */
 enum gz_err flag_payments_for_verification(const struct loan_facts       *f,
                                            const struct loan_calc_input  *input,
                                            const struct loan_calc_result *calculation,
@@ -14,6 +14,6 @@ enum gz_err flag_payments_for_verification(const struct loan_facts       *f,
 bool loan_has_manual_payment_entry(const struct loan_facts *f, const struct loan_calc_result *a);
 
 /* Finds the loan's records that use a name shared by several parties, and stores them and their
- * earliest date in `h`. Call this after staff's entries have been added to the suits. */
+ * earliest date in `h`. */
 void find_records_naming_party_ambiguously(struct loan_history *h, const struct loan_facts *f,
                                            const struct loan_calc_result *a);

@@ -9,7 +9,6 @@
 #include "app/litigation/history/settle/open_stops.h"
 #include "app/litigation/history/state/debt_stop.h"
 #include "app/litigation/history/state/upgrade_mark.h"
-#include "app/record/intake_closed.h"
 #include "base/beijing.h"
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
@@ -76,29 +75,30 @@ static enum gz_err add_adjustments(struct loan_history *h, struct suit_in_histor
 
 /* Nobody can answer this cause, so it comes after the tasks. A sum under the contract has no stop,
  * and is marked as doubtful instead. */
-static enum gz_err stop_sums_after_service(struct loan_history *h)
+static enum gz_err stop_sums_after_service(struct date closed_on, struct loan_history *h)
 {
     h->doubt = debt_stop_wordings[STOP_SERVICE_ENDED].label;
     POOL_EACH(suit, h->suits) {
-        debt_stop_add(h, suit,
-                      (struct debt_stop){STOP_SERVICE_ENDED, intake_closed_on(),
-                                         .detail = "欠款请以核心系统为准。"});
+        debt_stop_add(
+            h, suit,
+            (struct debt_stop){STOP_SERVICE_ENDED, closed_on, .detail = "欠款请以核心系统为准。"});
         TRY(keep_open_stops(h, suit));
     }
     return GZ_OK;
 }
 
-enum gz_err debt_stop_finish_history(struct loan_history *h)
+enum gz_err debt_stop_finish_history(const struct loan_sources *s, struct loan_history *h)
 {
     POOL_EACH(suit, h->suits) {
-        TRY(keep_open_stops(h, suit)); /* A kept plan may have paid the debt meanwhile. */
+        /* The loop of the stops again: a kept plan may have paid the debt meanwhile. */
+        TRY(keep_open_stops(h, suit));
         TRY(add_task_about_stops(h, suit));
         add_task_about_early_service(h, suit);
         if (upgrade_mark_is_paid(&suit->upgrade))
             suit->judged.adjustments = suit->upgrade.adjustments;
         else if (suit->judged.balance != NULL) TRY(add_adjustments(h, suit));
     }
-    return intake_is_closed() ? stop_sums_after_service(h) : GZ_OK;
+    return s->is_intake_closed ? stop_sums_after_service(s->intake_closed_on, h) : GZ_OK;
 }
 
 /* Whether the loan's plan comes from an offer, and is this suit's 执行和解. */

@@ -1,14 +1,13 @@
 /* Adds the tasks about stops, balances, agreements and money that has not arrived. */
 #pragma once
+#include "app/litigation/history/acts/loan_sources.h"
 #include "app/litigation/history/state/history.h"
 
-/* Adds the tasks about stops and balances, and the adjustments, to an otherwise complete history.
- */
-enum gz_err debt_stop_finish_history(struct loan_history *h);
+/* Adds the tasks about stops and balances, and the adjustments. */
+enum gz_err debt_stop_finish_history(const struct loan_sources *s, struct loan_history *h);
 
-/* Adds the stops and tasks that follow from each suit's agreement, once h->plan has had its
- * effects. */
+/* Adds the stops and tasks that follow from each suit's agreement. */
 enum gz_err enforcement_agreement_follow(struct loan_history *h);
 
-/* Adds a task for each measure whose money has not arrived to an otherwise complete history. */
+/* Adds a task for each measure whose money has not arrived. */
 enum gz_err enforcement_measure_expect_money(struct loan_history *h);

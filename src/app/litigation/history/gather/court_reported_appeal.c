@@ -7,13 +7,13 @@
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/state/upgrade_mark.h"
+#include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "base/chinese_date.h"
 #include "host/json_type_conversions.h"
 #include "litigation/case/appeal_status.h"
 #include "litigation/case/service.h"
 #include "litigation/remand_for_retrial.h"
 #include "litigation/suit_field_schema.h"
-#include "store/evidence/record.h"
 
 #define ON_DECISION (ON(DECIDED) | ON(DECISION_SERVED) | ON(SETTLEMENT_SERVED))
 #define ON_APPEAL   (ON(APPEALED) | ON(APPEAL_SERVED) | ON(APPEAL_ACCEPTED) | ON(APPEAL_WITHDRAWN))
@@ -425,17 +425,21 @@ void void_entries_spare_marked_suits(struct reported_appeals *appeals, const str
             a->void_papers = (struct void_papers){0};
 }
 
-/* The bank gave up only the period that it knew, even if the new one starts on the same day. */
-static enum gz_err mark_waiver(struct db *db, const struct void_papers *papers,
-                               struct loan_event *e)
+/* Returns when staff entered the event, in milliseconds. */
+static int64_t time_of_entry_ms(const struct loan_facts *f, const struct loan_event *e)
 {
-    DEFER(record_fini) struct record r = {0};
+    const struct voucher_record *r = loan_record_by_evidence_number(f, bytes_str(e->record));
+    return r == NULL ? INT64_MAX : r->received_ms;
+}
+
+/* The bank gave up only the period that it knew, even if the new one starts on the same day. */
+static void mark_waiver(const struct loan_facts *f, const struct void_papers *papers,
+                        struct loan_event *e)
+{
     if (papers->restarted_ms == 0 ||
         !(bytes_equal_c_string(e->code, "appeal") || bytes_equal_c_string(e->code, "refusal")))
-        return GZ_OK;
-    TRY(record_get(db, bytes_str(e->record), &r));
-    if (r.received_ms < papers->restarted_ms) e->kind = EVENT_UNKNOWN;
-    return GZ_OK;
+        return;
+    if (time_of_entry_ms(f, e) < papers->restarted_ms) e->kind = EVENT_UNKNOWN;
 }
 
 static bool rests_on(const struct struck_judgment *struck, struct date on, int64_t entered_ms)
@@ -444,38 +448,33 @@ static bool rests_on(const struct struck_judgment *struck, struct date on, int64
            entered_ms < struck->struck_ms;
 }
 
-static enum gz_err mark_event(struct db *db, const struct reported_appeal *a, struct loan_event *e,
-                              struct loan_history *h)
+static void mark_event(const struct loan_facts *f, const struct reported_appeal *a,
+                       struct loan_event *e, struct loan_history *h)
 {
-    if (e->kind == EVENT_WAIVED) return mark_waiver(db, &a->void_papers, e);
+    if (e->kind == EVENT_WAIVED) return mark_waiver(f, &a->void_papers, e);
     POOL_EACH(struck, a->void_papers) {
-        DEFER(record_fini) struct record r = {0};
-        const loan_event_set             steps =
+        const loan_event_set steps =
             (struck->is_of_appeal ? ON(FINAL_SERVED) : ON(DECIDED) | ON(DECISION_SERVED)) |
             (struck->is_settlement ? ON(SETTLEMENT_SERVED) : 0);
         char text[256];
         if (!loan_event_kind_is_in(e, steps | ON(EFFECTIVE))) continue;
-        TRY(record_get(db, bytes_str(e->record), &r));
         (void)snprintf(text, sizeof text, "法院于%s撤销该裁判的登记，本行此前登记的%s不再计算。",
                        date_in_chinese(struck->struck_on).text,
                        e->kind == EVENT_DECIDED     ? "判决日"
                        : e->kind == EVENT_EFFECTIVE ? "生效日"
                                                     : "送达日");
-        if (!rests_on(struck, e->on, r.received_ms)) continue;
+        if (!rests_on(struck, e->on, time_of_entry_ms(f, e))) continue;
         if (reported_appeal_overrules(h, a, e, struck->struck_on, text)) e->kind = EVENT_UNKNOWN;
         break;
     }
-    return GZ_OK;
 }
 
-enum gz_err void_entries_mark_events(struct db *db, const struct reported_appeals *appeals,
-                                     struct loan_history *h)
+void void_entries_mark_events(const struct loan_facts *f, const struct reported_appeals *appeals,
+                              struct loan_history *h)
 {
     POOL_EACH(a, *appeals)
         POOL_EACH(e, h->events)
-            if (e->record != NULL && bytes_equal_c_string(e->suit, a->suit))
-                TRY(mark_event(db, a, e, h));
-    return GZ_OK;
+            if (e->record != NULL && bytes_equal_c_string(e->suit, a->suit)) mark_event(f, a, e, h);
 }
 
 /* The digest also finds a part that was accepted before the bank heard of the strike. */

@@ -4,7 +4,6 @@
 #pragma once
 #include "app/litigation/history/state/history.h"
 #include "app/litigation/suit/suit_as_filed.h"
-#include "store/db/statement.h"
 
 struct struck_judgment {
     bool        is_of_appeal, is_settlement;
@@ -52,8 +51,7 @@ bool reported_appeal_overrules(struct loan_history *h, const struct reported_app
                                const struct loan_event *entered, struct date on, const char *text);
 
 /* Removes from the history the manually entered events that the reported appeals contradict or
- * supersede, and applies the results that staff have entered where the court states none. Call this
- * before date_conflicts_resolve. */
+ * supersede, and applies the results that staff have entered where the court states none. */
 enum gz_err drop_staff_events_contradicted_by_appeals(struct reported_appeals appeals,
                                                       struct loan_history    *h);
 
@@ -64,12 +62,11 @@ struct void_papers void_entries_read_docket(const struct docket *d, struct memor
 /* A suit that was paid before an upgrade keeps its entries (upgrade_mark.h). */
 void               void_entries_spare_marked_suits(struct reported_appeals   *appeals,
                                                    const struct loan_history *h);
-/* Gives the void events the kind EVENT_UNKNOWN and asks staff about each day. Call this before
- * drop_staff_events_contradicted_by_appeals, which removes them. */
-enum gz_err        void_entries_mark_events(struct db *db, const struct reported_appeals *appeals,
-                                            struct loan_history *h);
-/* Sets judgment_json of each suit with a decision or a balance to its entries, with void operative
- * parts marked as replaced. Call this before judgments_add_to_history. */
-enum gz_err        void_entries_load_judgments(const struct loan_facts       *f,
-                                               const struct reported_appeals *appeals,
-                                               struct loan_history           *h);
+/* Gives the void events the kind EVENT_UNKNOWN and asks staff about each day. */
+void void_entries_mark_events(const struct loan_facts *f, const struct reported_appeals *appeals,
+                              struct loan_history *h);
+/* Sets judgment_json of each suit with a decision or a balance to its entries, with void
+ * operative parts marked as replaced. */
+enum gz_err void_entries_load_judgments(const struct loan_facts       *f,
+                                        const struct reported_appeals *appeals,
+                                        struct loan_history           *h);

@@ -6,12 +6,10 @@
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/state/history.h"
 
-/* Resolves conflicts between the dates in the court's docket and those that staff have entered.
- * Call this once the history has the docket's events, the manual entries and the reviewers'
- * answers. */
+/* Resolves conflicts between the dates in the court's docket and those that staff have
+ * entered. */
 enum gz_err date_conflicts_resolve(struct loan_history *h);
 /* Resolves a conflict between the days allowed for payment (履行天数) that the court has reported
- * and those in `entry`, the operative part that staff have entered. Call this after
- * date_conflicts_resolve. */
+ * and those in `entry`, the operative part that staff have entered. */
 enum gz_err date_conflicts_resolve_days_to_pay(struct loan_history *h, struct suit_in_history *suit,
                                                const struct judgment_entry *entry);

@@ -8,8 +8,6 @@
 #include "app/litigation/history/gather/property_sources.h"
 #include "app/litigation/history/state/debt_stop.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
-#include "app/litigation/suit/court_name.h"
-#include "app/litigation/suit/suit_versions.h"
 #include "app/operative_part_json.h"
 #include "app/pleaded_declaration.h"
 #include "base/case_number.h"
@@ -203,107 +201,68 @@ static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, cons
 
 /* --- adding all of a loan's filed suits to its history ---------------------------------------- */
 
-struct filed_suit_collector {
-    const struct litigation_context *litigation;
-    struct loaded_suit              *already_loaded;
-    struct memory_pool               pool;
-    struct suit_as_filed *all; /* the loan's suits that a court has received, newest first */
-    size_t                n;
-    struct loan_history  *history;
-    struct {
-        struct void_papers *all; /* one for each suit */
-        size_t              n;
-    } void_papers;
-};
-
-static void filed_suit_collector_fini(struct filed_suit_collector *g)
+/* Returns a copy into which the history's keys can be written. Only its pool must be freed. */
+static struct suit_as_filed copy_for_keys(const struct suit_as_filed *on_file)
 {
-    POOL_EACH(on_file, *g) suit_as_filed_fini(on_file);
-    pool_fini(&g->pool);
-}
-
-/* A suit as filed lacks the struck entries. The few statuses that have any are decoded again. */
-static enum gz_err collect_void_papers(struct filed_suit_collector *g, struct loaded_suit *loaded)
-{
-    const struct docket       *docket = &g->all[g->n - 1].status.progress.docket;
-    const struct suit_filings *filings;
-    TRY(loaded_suit_get_filings_of_kinds(loaded, 0, &filings));
-    const struct bytes status = buf_bytes(&filings->first_instance->row.status),
-                       code = BYTES_LIT("struck");
-    if (status.n > 0 && memmem(status.p, status.n, code.p, code.n) != NULL) {
-        TRY(loaded_suit_get_filings_of_kinds(loaded, 1u << FILING_OF_SUIT, &filings));
-        docket = &filings->first_instance->status.progress.docket;
+    struct suit_as_filed copy = *on_file;
+    copy.pool = (struct memory_pool){0};
+    copy.participant_lists = (typeof(copy.participant_lists)){0};
+    POOL_EACH(list, on_file->participant_lists) {
+        struct participant_list_as_filed own = {list->at_ms, list->on, .stored = list->stored};
+        POOL_EACH(party, *list) POOL_APPEND(&copy.pool, own, party);
+        POOL_APPEND(&copy.pool, copy.participant_lists, &own);
     }
-    const struct void_papers papers = void_entries_read_docket(docket, &g->history->pool);
-    POOL_APPEND(&g->pool, g->void_papers, &papers);
-    return pool_check_for_failed_allocation(&g->pool);
+    return copy;
 }
 
-static enum gz_err collect_filed_suit(void *ctx, const struct suit *s)
+static enum gz_err add_suit_at_court(const struct suit_sources *suit, struct loan_history *history,
+                                     struct reported_appeals *appeals)
 {
-    struct filed_suit_collector               *g = ctx;
-    DEFER(loaded_suit_fini) struct loaded_suit other =
-        loaded_suit_init(g->litigation->bank, g->litigation->db, s);
-    POOL_APPEND(&g->pool, *g, &(struct suit_as_filed){0});
-    TRY(pool_check_for_failed_allocation(&g->pool));
-    struct loaded_suit *loaded =
-        loaded_suit_is_same_version(g->already_loaded, s) ? g->already_loaded : &other;
-    TRY(requested_assets_add(loaded, g->history));
-    const enum gz_err e = suit_as_filed_read(loaded, &g->all[g->n - 1]);
-    if (e == GZ_OK) TRY(collect_void_papers(g, loaded));
-    if (e == GZ_OK) return suit_as_filed_read_operative_part(loaded, &g->all[g->n - 1]);
-    g->n--;
-    return e == GZ_MISSING ? GZ_OK : e;
-}
-
-enum gz_err docket_events_add_to_history(const struct litigation_context *l, int64_t matter_id,
-                                         struct loaded_suit      *already_loaded,
-                                         struct loan_history     *history,
-                                         struct reported_appeals *appeals)
-{
-    DEFER(court_sync_state_fini) struct court_sync_state         feed = {0};
-    DEFER(filed_suit_collector_fini) struct filed_suit_collector g = {
-        .litigation = l, .already_loaded = already_loaded, .history = history};
-    TRY(suit_list_of_loan(l->db, matter_id, collect_filed_suit, &g));
-    if (g.n > 0) TRY(court_sync_state_get(l->db, &feed));
-    for (size_t i = g.n; i-- > 0;) {
-        char name[COURT_NAME_MAX + 1];
-        court_name_from_code(&feed, bytes_str(g.all[i].court), name);
-        TRY(add_filed_suit_to_history(&g.all[i], name, history));
+    struct suit_as_filed on_file = copy_for_keys(suit->on_file);
+    const enum gz_err    e = add_filed_suit_to_history(&on_file, suit->court_name, history);
+    if (e == GZ_OK) {
         struct reported_appeal appeal = reported_appeal_from_docket(
-            loan_history_suit_by_reference(history, g.all[i].reference)->reference, &g.all[i]);
-        appeal.void_papers = g.void_papers.all[i];
-        reported_appeal_add_publications(&g.all[i], &history->pool, &appeal);
+            loan_history_suit_by_reference(history, suit->reference)->reference, &on_file);
+        appeal.void_papers = void_entries_read_docket(suit->whole_docket, &history->pool);
+        reported_appeal_add_publications(&on_file, &history->pool, &appeal);
         POOL_APPEND(&history->pool, *appeals, &appeal);
     }
+    pool_fini(&on_file.pool);
+    return e;
+}
+
+enum gz_err docket_events_add_to_history(const struct loan_sources *s, struct loan_history *history,
+                                         struct reported_appeals *appeals)
+{
+    POOL_EACH(suit, s->suits) requested_assets_add(suit, history);
+    for (size_t i = s->suits.n; i-- > 0;)
+        if (s->suits.all[i].on_file != NULL)
+            TRY(add_suit_at_court(&s->suits.all[i], history, appeals));
     return loan_history_check_out_of_memory(history);
 }
 
-enum gz_err set_costs_of_suits_filed_on_paper(const struct litigation_context *l,
-                                              struct loan_history             *history)
+static void add_handed_in_complaint(const struct suit_sources *stored, struct loan_history *history,
+                                    struct suit_in_history *suit)
+{
+    const json_t *sums = json_object_get(stored->handed_in, "result");
+    suit->costs = money_fen(decode_optional_amount(sums, "costs").sum);
+    suit->declaration.notes = pleaded_declaration_list_notes(stored->handed_in, &history->pool);
+    if (stored->is_version_unknown) return;
+    suit->fee_noticed.claimed = money_fen(decode_optional_amount(sums, "total").sum);
+    /* Without its court, the suit's number would find no other loan of its case. */
+    if (suit->court[0] == 0)
+        suit->court =
+            pool_copy_string(&history->pool, json_member_bytes(stored->handed_in, "court"));
+}
+
+void set_costs_of_suits_filed_on_paper(const struct loan_sources *s, struct loan_history *history)
 {
     POOL_EACH(suit, history->suits) {
         if (!suit->is_at_counter || suit->is_entered || suit->state[0] != 0) continue;
-        DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(l->bank->gate);
-        DEFER(suit_fini) struct suit               s = {0};
-        DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &s);
-        DEFER(filed_version_fini) struct filed_version filed = {0};
-        json_t                                        *suit_json;
-        const enum gz_err e = suit_get(l->db, bytes_str(suit->reference), &s);
-        if (e == GZ_MISSING) continue;
-        TRY(e);
-        TRY(suit_versions_open_filed(&loaded, &filed));
-        TRY(loaded_suit_get_json(filed.suit, &suit_json));
-        const json_t *sums = json_object_get(suit_json, "result");
-        suit->costs = money_fen(decode_optional_amount(sums, "costs").sum);
-        if (!filed.is_unknown)
-            suit->fee_noticed.claimed = money_fen(decode_optional_amount(sums, "total").sum);
-        /* Without its court, the suit's number would find no other loan of its case. */
-        if (!filed.is_unknown && suit->court[0] == 0)
-            suit->court = pool_copy_string(&history->pool, json_member_bytes(suit_json, "court"));
-        suit->declaration.notes = pleaded_declaration_list_notes(suit_json, &history->pool);
+        POOL_EACH(stored, s->suits)
+            if (stored->handed_in != NULL && strcmp(stored->reference, suit->reference) == 0)
+                add_handed_in_complaint(stored, history, suit);
     }
-    return GZ_OK;
 }
 
 /* Returns true if a party whom the court failed to serve was served later. Staff may have entered a

@@ -9,8 +9,7 @@
 
 /* Applies a court fee payment that staff have entered to the suit. Returns true if the payment
  * satisfies the fee's deadline; the caller must then add it as an event. Otherwise it may be stored
- * in suit->fee_sent as unconfirmed. Call this in date order, when the history lacks only the later
- * fee notices and payments that staff have entered. */
+ * in suit->fee_sent as unconfirmed. */
 bool fee_payment_apply_to_suit(struct loan_history *h, const struct entered_court_fee_payment *p,
                                struct suit_in_history *suit);
 /* Applies a payment to the open notices of its kind in suit->fee_noticed. Returns true if the
@@ -31,6 +30,6 @@ int64_t noticed_fees_pay(struct noticed_fees *fees, enum fee_kind kind, int64_t 
  * notice, that notice leaves the list, and this returns its event. Otherwise the event's kind is
  * EVENT_UNKNOWN. */
 struct loan_event noticed_fees_release(const struct loan_history *h, struct suit_in_history *suit);
-/* Call this last. Returns the event that gives the suit's one deadline for fees the earliest last
- * day of its open notices, or an event of the kind EVENT_UNKNOWN if none is needed. */
+/* Returns the event that gives the suit's one deadline for fees the earliest last day of its
+ * open notices, or an event of the kind EVENT_UNKNOWN if none is needed. */
 struct loan_event noticed_fees_finish(const struct loan_history *h, struct suit_in_history *suit);

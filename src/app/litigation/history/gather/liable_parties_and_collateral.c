@@ -1,6 +1,5 @@
 #include "app/litigation/history/gather/liable_parties_and_collateral.h"
 
-#include "app/litigation/history/acts/loan_sources.h"
 #include "app/litigation/history/gather/property_sources.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "base/wiped_buf.h"
@@ -236,17 +235,14 @@ static enum gz_err add_security(const struct party_and_collateral_collector *x,
     return GZ_OK;
 }
 
-enum gz_err loan_history_add_parties_and_assets(const struct litigation_context *l,
-                                                const struct loan_facts         *f,
-                                                struct loaded_suit              *already_loaded,
-                                                struct date                      security_date,
-                                                struct loan_history             *history)
+enum gz_err loan_history_add_parties_and_assets(const struct loan_sources *sources,
+                                                struct date                security_date,
+                                                struct loan_history       *history)
 {
-    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
-    const struct party_and_collateral_collector          x = {f, &o, history, security_date};
-    TRY(liable_parties_read(l, f, already_loaded, &o));
-    POOL_EACH(p, o.persons) add_person_as_party(&x, p);
+    const struct loan_obligations              *o = &sources->obligations;
+    const struct party_and_collateral_collector x = {sources->facts, o, history, security_date};
+    POOL_EACH(p, o->persons) add_person_as_party(&x, p);
     add_contracts_name_as_alias(&x);
-    POOL_EACH(s, o.securities) TRY(add_security(&x, s));
+    POOL_EACH(s, o->securities) TRY(add_security(&x, s));
     return GZ_OK;
 }

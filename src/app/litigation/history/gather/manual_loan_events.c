@@ -283,8 +283,8 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
     return GZ_OK;
 }
 
-/* Adds the manual entries about court fees to the loan's history, in date order. Call this last,
- * because the effect of a fee payment depends on the other events. */
+/* Adds the manual entries about court fees to the loan's history, in date order. The effect of a
+ * fee payment depends on the other events. */
 static enum gz_err add_fee_entries_to_history(const struct manual_entries *entries,
                                               struct loan_history         *history)
 {
@@ -322,12 +322,10 @@ static void set_rooms_of_hearings(const struct manual_entries *entries,
     }
 }
 
-enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts *f,
-                                          struct loan_history *history)
+enum gz_err manual_entries_add_to_history(const struct loan_sources *s,
+                                          struct loan_history       *history)
 {
-    DEFER(manual_entries_fini) struct manual_entries entries = {0};
-    TRY(manual_entries_read(db, f, &entries));
-    POOL_EACH(e, entries) {
+    POOL_EACH(e, s->entries) {
         const bool waits = e->state == ENTERED_AWAITS_REVIEW;
         if ((!waits && e->state != ENTERED_IN_FORCE) || is_court_fee_entry(e)) continue;
         if (entered_service_is_publication(e->kind, e->field_values)) continue;
@@ -338,15 +336,15 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
         else if (waits) history->unreviewed_on = e->on;
     }
     /* These come later, because their period depends on a domicile that may be entered later. */
-    POOL_EACH(e, entries)
+    POOL_EACH(e, s->entries)
         if (e->state == ENTERED_IN_FORCE &&
             entered_service_is_publication(e->kind, e->field_values))
             TRY(add_manual_entry_to_history(e, history));
     unknown_days_place_events(history);
-    TRY(presumed_effect_judge_all(f, &entries, history));
-    hearing_order_place_undated(f, history);
-    set_rooms_of_hearings(&entries, history);
-    return add_fee_entries_to_history(&entries, history);
+    TRY(presumed_effect_judge_all(s->facts, &s->entries, history));
+    hearing_order_place_undated(s->facts, history);
+    set_rooms_of_hearings(&s->entries, history);
+    return add_fee_entries_to_history(&s->entries, history);
 }
 
 static void place_after_past_hearings(const struct loan_history *h, struct loan_event *undated,

@@ -3,6 +3,7 @@ app_sources += files(
   'docket_date_conflicts.c',
   'docket_to_history_events.c',
   'fee_entries.c',
+  'history_gather.c',
   'liable_parties_and_collateral.c',
   'manual_loan_events.c',
   'property_sources.c',

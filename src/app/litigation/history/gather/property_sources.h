@@ -2,15 +2,12 @@
  * the bank has asked a court to freeze, and staff's entries. A failed allocation shows in the
  * history's pool. */
 #pragma once
+#include "app/litigation/history/acts/loan_sources.h"
 #include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/history/state/case_property.h"
-#include "app/litigation/suit/lazy_loaded_suit.h"
 
-struct loan_security;
-
-/* Adds those of one suit to the history's property. A text that cannot be read adds none, so that
- * it costs the loan no deadline. Call it without the key lock. */
-enum gz_err requested_assets_add(struct loaded_suit *suit, struct loan_history *h);
+/* Adds the things that the bank has asked the court to freeze in one suit. */
+void requested_assets_add(const struct suit_sources *suit, struct loan_history *h);
 
 /* Returns NULL if the key is empty, or if out of memory. */
 struct property *case_property_find_or_add_row(struct loan_history *h, const char *key,

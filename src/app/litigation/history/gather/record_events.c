@@ -31,20 +31,18 @@ void add_event_derived_from_records(const struct loan_facts *f, const struct der
     loan_event_list_add(&h->events, e);
 }
 
-enum gz_err add_events_derived_from_records(const struct litigation_context *l,
-                                            const struct loan_facts         *f,
-                                            struct loaded_suit              *already_loaded,
-                                            const struct loan_calc_input *q, struct loan_history *h)
+enum gz_err add_events_derived_from_records(const struct loan_sources *s, struct loan_history *h)
 {
     DEFER(wiped_buf_fini) struct buf memory = {0};
     struct derived_loan_events       derived;
-    int64_t                          first = date_to_days(q->day);
-    TRY(loan_derive_events_from_records(q, bytes_str(h->contract_no), &memory, &derived));
+    int64_t                          first = date_to_days(h->day);
+    TRY(loan_derive_events_from_records(s->input, bytes_str(h->contract_no), &memory, &derived));
     for (size_t i = 0; i < derived.n; i++)
         if (derived.events[i].kind == EVENT_LENT && derived.events[i].on < first)
             first = derived.events[i].on;
-    TRY(loan_history_add_parties_and_assets(l, f, already_loaded, date_of_days(first), h));
-    for (size_t i = 0; i < derived.n; i++) add_event_derived_from_records(f, &derived.events[i], h);
+    TRY(loan_history_add_parties_and_assets(s, date_of_days(first), h));
+    for (size_t i = 0; i < derived.n; i++)
+        add_event_derived_from_records(s->facts, &derived.events[i], h);
     if (derived.recheck_on != LOAN_NEVER) h->look_again = date_of_days(derived.recheck_on);
     return GZ_OK;
 }

@@ -4,27 +4,21 @@
 #include "app/loan/loan_facts_from_records.h"
 #include "litigation/docket_to_loan_events.h"
 
-/* What a conflict with an imported ledger (app/loan/ledger_conflict.h) means for a history. */
-
-/* Stops the sums and adds the reviewer's task while something is not assigned. Call it before
- * judgments_add_to_history. */
+/* Stops the sums and adds the reviewer's task while a conflict with an imported ledger
+ * (app/loan/ledger_conflict.h) leaves something unassigned. */
 enum gz_err other_borrower_add_to_history(const struct loan_facts *f, struct loan_history *h);
 
-/* Handles a court settlement (调解书) that was served on paper. Staff enter who has signed for the
- * document, and when. */
-
-/* Derives a court settlement's effective date from the last of the signatures that staff have
- * entered. A date that is already known is kept. Call this after date_conflicts_resolve. */
+/* Staff enter who has signed for a court settlement (调解书) that was served on paper, and when.
+ * Derives its effective date from the last signature. A date that is already known is kept. */
 void settlement_derive_effective_dates(struct loan_history *h);
 
-/* Sets h->served_complaints and each suit's `awaits_service`. Call it once the suits' events are
- * final. */
+/* Sets h->served_complaints and each suit's `awaits_service`. */
 void due_by_complaint_follow_suits(struct loan_history *h);
 
-/* Takes those persons out of the entered suits who, as staff have said since, were not sued. Call
- * this once the history has staff's entries. */
+/* Takes those persons out of the entered suits who, as staff have said since, were not sued. */
 void entered_suit_correct_defendants(struct loan_history *h);
 
+/* Reads an amount of a record of the kind case.totals. */
 struct optional_amount suit_totals_read_amount(const struct loan_facts     *f,
                                                const struct voucher_record *r, const char *field);
 

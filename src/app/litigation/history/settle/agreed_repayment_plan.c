@@ -8,7 +8,6 @@
 #include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/history/debt/stopped_debt.h"
 #include "app/litigation/history/settle/money_doubts.h"
-#include "app/litigation/litigation_context.h"
 
 struct loan_under_repayment_plan {
     const struct loan_facts       *facts;
@@ -335,32 +334,26 @@ static void pause_enforcement_during_repayment_plan(struct loan_history *h)
     }
 }
 
-static enum gz_err evaluate_plan_from_offers(const struct litigation_context *l,
-                                             const struct loan_facts         *f,
-                                             const struct loan_calc_result   *calculation,
-                                             struct loan_history             *h)
+static enum gz_err evaluate_plan_from_offers(const struct loan_sources *sources,
+                                             struct loan_history       *h)
 {
-    DEFER(repayment_settlement_fini) struct repayment_settlement s = {0};
-    struct loan_debt                                             debt = {0};
-    TRY(repayment_settlement_read(l->bank, l->db, f->matter_id, &s));
+    struct repayment_settlement s = sources->settlement; /* Its two plans may be swapped. */
+    struct loan_debt            debt = {0};
     if (s.agreed.number == 0) return GZ_OK;
     const enum gz_err e =
         stopped_debt_provisional(h, (struct debt_suit_and_party_filter){0}, h->day, &debt);
     if (e != GZ_CORRUPT) TRY(e);
     evaluate_applicable_repayment_plan(
-        f, calculation, &s, debt.basis != DEBT_UNKNOWN && debt.stop == NULL && debt.sums.total == 0,
-        h);
+        sources->facts, sources->calculation, &s,
+        debt.basis != DEBT_UNKNOWN && debt.stop == NULL && debt.sums.total == 0, h);
     h->plan.is_mediated = is_plan_replaced_by_mediation(h, &s, debt.basis);
     if (h->plan.is_mediated) mark_plan_replaced_by_mediation(h);
-    return pool_check_for_failed_allocation(&s.pool);
+    return GZ_OK;
 }
 
-enum gz_err agreed_plan_add_to_history(const struct litigation_context *l,
-                                       const struct loan_facts         *f,
-                                       const struct loan_calc_result   *calculation,
-                                       struct loan_history             *h)
+enum gz_err agreed_plan_add_to_history(const struct loan_sources *sources, struct loan_history *h)
 {
-    TRY(evaluate_plan_from_offers(l, f, calculation, h));
+    TRY(evaluate_plan_from_offers(sources, h));
     enforcement_agreement_adopt(h);
     if (h->plan.standing.state == INSTALMENT_PLAN_FULFILLED) {
         POOL_EACH(suit, h->suits) TRY(money_doubts_spare_ended_debt(h, suit));

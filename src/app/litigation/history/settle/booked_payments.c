@@ -132,13 +132,12 @@ static enum gz_err list_repayments_after_record(const struct booking_reader *x, 
 {
     DEFER(loan_facts_fini) struct loan_facts facts = {0};
     DEFER(loan_claim_fini) struct loan_claim then = {0};
-    const struct litigation_context         *l = x->sources->l;
+    const struct loan_sources               *loan = x->sources->loan;
     *out = list_repayments(x, x->sources->facts, x->sources->calculation, seq);
     if (seq == 0 || !has_changed_repayment(x->sources)) return GZ_OK;
-    enum gz_err e =
-        loan_facts_read_up_to_record(l->bank, l->db, bytes_str(x->history->id), seq, &facts);
+    enum gz_err e = loan->read_records(loan, seq, &facts);
     if (e == GZ_OK)
-        e = loan_claim_calculate(&facts, suit_settings_interest_rules(l->settings, &facts),
+        e = loan_claim_calculate(&facts, suit_settings_interest_rules(loan->settings, &facts),
                                  x->history->day, &then);
     if (e == GZ_OK) *out = list_repayments(x, &facts, &then.calculation, seq);
     return e == GZ_LIMIT ? GZ_OK : e;

@@ -5,7 +5,7 @@
 #include "app/litigation/history/settle/judged_contract.h"
 #include "litigation/judged/bookings.h"
 
-/* The suit must have its received payments. The results are in the history's pool. */
+/* The results are in the history's pool. */
 enum gz_err booked_payments_read(const struct contract_sources *s, struct loan_history *h,
                                  const struct suit_in_history *suit, struct booked_payments *out);
 /* Lists the payments that suit->judged.balance has. */

@@ -19,21 +19,16 @@ static enum claim_payment_allocation_rule find_allocation(const struct contract_
     if (s->claim.notes.n > 0) return s->claim.notes.all->terms.allocation;
     if (contract != NULL)
         return claim_allocation_of_words(loan_entry_text(contract, LOAN_ALLOCATION));
-    const struct interest_rules rules = suit_settings_interest_rules(s->l->settings, s->facts);
+    const struct interest_rules rules = suit_settings_interest_rules(s->loan->settings, s->facts);
     return claim_allocation_of_words(json_member_bytes(rules.of_branch, "allocation"));
 }
 
 enum gz_err judged_contract_begin(struct contract_sources *s, struct loan_history *h,
                                   struct suit_in_history *suit, const struct operative_part *part)
 {
-    DEFER(suit_fini) struct suit               row = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit other = loaded_suit_init(s->l->bank, s->l->db, &row);
     s->claim = (struct filed_claim){.lacks_complaint = true};
-    if (!suit->is_entered) {
-        TRY(suit_get(s->l->db, bytes_str(suit->reference), &row));
-        const bool is_loaded = loaded_suit_is_same_version(s->already_loaded, &row);
-        TRY(filed_claim_read(s->l, is_loaded ? s->already_loaded : &other, h, &h->pool, &s->claim));
-    }
+    if (!suit->is_entered)
+        TRY(filed_claim_of_sources(s->loan, h, suit->reference, &h->pool, &s->claim));
     suit->judged.contract = (struct judged_contract){.allocation = find_allocation(s)};
     if (part != NULL) suit->judged.contract.judged = filed_claim_judged_sums(&s->claim, part);
     return GZ_OK;
@@ -113,7 +108,7 @@ static enum gz_err claim_on_balances(const struct contract_sources *s, struct lo
     struct loan_calc_result          a = {0};
     const char                      *why;
     TRY(loan_calc_input_from_records(
-        s->facts, suit_settings_interest_rules(s->l->settings, s->facts), &given, &q));
+        s->facts, suit_settings_interest_rules(s->loan->settings, s->facts), &given, &q));
     q.basis = basis;
     q.remainder = NULL;
     q.served_complaints = h->served_complaints;

@@ -7,16 +7,15 @@
 
 #define REMAINDER_ADVICE "请对照文书更正判项，填写“未到期本金”；其余本金被驳回的，填 0。"
 
-/* The next two steps build the history, for each decided suit in order, and change
- * suit->received_payments. The first takes out what has paid an earlier judgment or was named for
- * the remainder. The second needs the operative part. It takes out what exceeds the judgment,
- * divides the note, and stops the sum if the remainder is unknown. */
+/* The next two change suit->received_payments. The first takes out what has paid an earlier
+ * judgment or was named for the remainder. The second takes out what exceeds the judgment, divides
+ * the note, and stops the sum if the remainder is unknown. */
 void judgment_remainder_exclude_payments(struct loan_history *h, struct suit_in_history *suit);
 enum gz_err judgment_remainder_split(const struct loan_calc_result *a, struct loan_history *h,
                                      struct suit_in_history *suit);
-/* A fulfilled plan ends a judgment too, but is known only after the steps above. Takes the later
- * repayments away from the newest such judgment, and returns whether a plan is fulfilled, so that
- * the remainder must be calculated again. */
+/* A fulfilled plan ends a judgment too. Takes the later repayments away from the newest such
+ * judgment, and returns whether a plan is fulfilled, so that the remainder must be calculated
+ * again. */
 bool        judgment_remainder_release_after_plan(struct loan_history *h);
 /* Fills in the newest remainder's state. `a` is the calculation with its terms for the day after
  * the history's, or NULL if there are no terms. */

@@ -418,11 +418,10 @@ static bool can_do_without_operative_part(struct loan_history          *h,
            (h->notes.n > 0 && unsettled_loan_notes(h, suit->reference, &h->pool).n == 0);
 }
 
-enum gz_err judgments_add_to_history(const struct litigation_context *l, const struct loan_facts *f,
-                                     struct loaded_suit            *already_loaded,
-                                     const struct loan_calc_result *calculation,
-                                     struct loan_history           *history)
+enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_history *history)
 {
+    const struct loan_facts       *f = s->facts;
+    const struct loan_calc_result *calculation = s->calculation;
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
         if (suit->judgment_json == NULL) continue;
@@ -447,17 +446,17 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
         case_balances_note_facts(calculation, history, suit);
         note_in_history_add_transfers(history, suit);
         TRY(derive_current_operative_part(
-            (struct contract_sources){l, f, calculation, .already_loaded = already_loaded}, history,
-            suit));
+            (struct contract_sources){s, f, .calculation = calculation}, history, suit));
         if (suit->part != NULL && !suit->part->is_stand_in) {
             TRY(date_conflicts_resolve_days_to_pay(
                 history, suit, judgment_current_operative_part(history, reference)));
+            /* The loop of the judgment: a partial one divides its note, and its payments. */
             TRY(judgment_remainder_split(calculation, history, suit));
             if (judgment_remainder_exists(suit)) {
                 set_current_operative_part(history, suit);
                 add_recoveries(history, suit);
             }
-            TRY(paper_doubts_stop_sum(l, history, suit));
+            TRY(paper_doubts_stop_sum(s, history, suit));
         }
         TRY(compare_staff_and_court_operative_parts(history, suit));
         if (suit->part != NULL) {
@@ -469,6 +468,7 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
             TRY(money_doubts_stop_sum(&loan, history, suit));
             TRY(debt_stop_resolve_all(history, suit));
             TRY(money_doubts_spare_ended_debt(history, suit));
+            /* The loop of the judgment again: a paid one settles its notes. */
             TRY(set_judgment_payment_dates(history, suit));
         }
         TRY(json_put(suit->judgment_json, "came_in",

@@ -1,9 +1,8 @@
 /* Gives each decided suit its orders, balances, payments and stops, and finds the day on which
  * it was paid. */
 #pragma once
+#include "app/litigation/history/acts/loan_sources.h"
 #include "app/litigation/history/state/history.h"
-#include "app/litigation/litigation_context.h"
-#include "app/litigation/suit/lazy_loaded_suit.h"
 #include "app/loan/loan_facts_from_records.h"
 #include "litigation/loan/loan_claim.h"
 
@@ -19,7 +18,7 @@ struct operative_part *confirmed_balance_stand_in(struct loan_history          *
 enum gz_err            confirmed_balance_note_undecided(const struct loan_facts *f,
                                                         struct suit_in_history  *suit);
 
-/* Adds the balances that count (case_balances.h) to suit->judged, whose terms must be set. */
+/* Adds the balances that count (case_balances.h) to suit->judged. */
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit);
 
 /* Notes in suit->judgment_json whether the decision's newest entry is of that sort. */
@@ -37,10 +36,7 @@ void shared_case_set_payments(struct loan_history *h, struct suit_in_history *su
  * events and parties. */
 void restore_judgment_details_from_json(struct loan_history *history, struct suit_in_history *suit);
 
-/* Adds the operative part, the money received and the payment state to each decided suit. The
- * history must already have all other events. Once a final judgment is paid, EVENT_SETTLED is added
- * for its loan notes, even if the bank's books still show a balance. */
-enum gz_err judgments_add_to_history(const struct litigation_context *l, const struct loan_facts *f,
-                                     struct loaded_suit            *already_loaded,
-                                     const struct loan_calc_result *calculation,
-                                     struct loan_history           *history);
+/* Adds the operative part, the money received and the payment state to each decided suit. Once a
+ * final judgment is paid, EVENT_SETTLED is added for its loan notes, even if the bank's books still
+ * show a balance. */
+enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_history *history);

@@ -4,10 +4,9 @@
 #pragma once
 #include "app/litigation/history/debt/money_received_for_suit.h"
 
-/* Adds their stops. The suit must have its operative part, its balances and its payments. */
+/* Adds their stops. */
 enum gz_err money_doubts_stop_sum(const struct suit_repayment_filter *scope, struct loan_history *h,
                                   struct suit_in_history *suit);
-/* Drops the stops for waivers that only clear the books of a debt that is over. Call it after all
- * stops are known, and again once a plan is known to be fulfilled. */
+/* Drops the stops for waivers that only clear the books of a debt that is over. */
 enum gz_err money_doubts_spare_ended_debt(const struct loan_history *h,
                                           struct suit_in_history    *suit);

@@ -100,6 +100,8 @@ enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_history
 enum gz_err debt_stop_resolve_all(struct loan_history *h, struct suit_in_history *suit)
 {
     add_stops_of_entries(h, suit);
+    /* The loop of the stops: a paid debt drops some stops, and a stop withholds the debt. So the
+     * debt is asked here as if nothing had stopped it. */
     return keep_open_stops(h, suit);
 }
 

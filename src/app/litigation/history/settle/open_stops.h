@@ -7,8 +7,7 @@
 /* No sum is stopped on a day before the figures from which it is calculated. */
 enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_history *suit);
 
-/* Adds the causes that follow from the suit's entries, and drops all that are answered. The suit
- * must have its operative part and payments. */
+/* Adds the causes that follow from the suit's entries, and drops all that are answered. */
 enum gz_err debt_stop_resolve_all(struct loan_history *h, struct suit_in_history *suit);
 
 bool enforcement_measure_is_of(const struct suit_in_history *suit, const struct loan_event *e);
@@ -17,8 +16,7 @@ bool enforcement_measure_is_of(const struct suit_in_history *suit, const struct 
  * recovery answers one measure: the one for which it was entered, or else the last that fits. */
 const bool *find_fruitful_measures(struct loan_history *h, const struct suit_in_history *suit);
 
-/* Stops the sum for stays, property without a value, and an agreement with a guarantor alone. The
- * suit must have its payments. */
+/* Stops the sum for stays, property without a value, and an agreement with a guarantor alone. */
 void enforcement_measure_add_stops(const struct loan_facts *f, struct loan_history *h,
                                    struct suit_in_history *suit);
 

@@ -236,12 +236,12 @@ static enum gz_err stop_for_remarks(struct loan_history *h, struct suit_in_histo
 }
 
 struct paper_inspection {
-    const struct litigation_context *litigation;
-    struct loan_history             *history;
-    struct suit_in_history          *suit;
-    const struct judgment_entry     *entry;
-    bool                             is_old_entry; /* It is from a release that read no paper. */
-    bool                             is_done;
+    const struct loan_sources   *sources;
+    struct loan_history         *history;
+    struct suit_in_history      *suit;
+    const struct judgment_entry *entry;
+    bool                         is_old_entry; /* It is from a release that read no paper. */
+    bool                         is_done;
 };
 
 /* Returns the entry as it was typed: with the form's numbers for its defendants, and without what
@@ -268,17 +268,14 @@ static enum gz_err hold_paper_against_entry(struct paper_inspection     *x,
                                             const struct decision_paper *paper,
                                             struct debt_stop             stop)
 {
-    const struct litigation_context           *l = x->litigation;
-    DEFER(pool_fini) struct memory_pool        pool = {0};
-    DEFER(suit_fini) struct suit               row = {0};
-    DEFER(loaded_suit_fini) struct loaded_suit loaded = loaded_suit_init(l->bank, l->db, &row);
-    struct filed_claim                         claim;
-    struct claim_beside_paper                  beside;
-    const enum gz_err e = suit_get(l->db, bytes_str(x->suit->reference), &row);
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct filed_claim                  claim;
+    struct claim_beside_paper           beside;
+    const enum gz_err                   e =
+        filed_claim_of_sources(x->sources, x->history, x->suit->reference, &pool, &claim);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(filed_claim_read(l, &loaded, x->history, &pool, &claim));
     claim_beside_paper_init(&beside, &claim, x->entry->part->document_kind, &pool);
-    const struct decision_shelf shelf = {l->bank, l->db, x->history, x->suit->reference};
+    const struct decision_shelf shelf = {x->sources->papers, x->history, x->suit->reference};
     TRY(received_decision_gather(&shelf, SCANS_STAY_UNREAD, &pool, &beside.further));
     TRY(claim_beside_paper_read(&beside, paper));
     x->is_done = paper_form_is_readable(&beside.form);
@@ -336,12 +333,11 @@ static enum gz_err repeats_compared_court_part(const struct paper_inspection *x,
 static enum gz_err stop_for_unseen_paper(struct paper_inspection *x)
 {
     DEFER(pool_fini) struct memory_pool scratch = {0};
-    const struct decision_shelf         shelf = {x->litigation->bank, x->litigation->db, x->history,
-                                                 x->suit->reference};
-    const enum deciding_court_instance  instance = x->entry->instance == DECIDED_IN_SECOND_INSTANCE
-                                                       ? DECIDED_IN_SECOND_INSTANCE
-                                                       : DECIDED_IN_FIRST_INSTANCE;
-    const struct received_decisions     papers = received_decision_list(&shelf, instance, &scratch);
+    const struct decision_shelf        shelf = {x->sources->papers, x->history, x->suit->reference};
+    const enum deciding_court_instance instance = x->entry->instance == DECIDED_IN_SECOND_INSTANCE
+                                                      ? DECIDED_IN_SECOND_INSTANCE
+                                                      : DECIDED_IN_FIRST_INSTANCE;
+    const struct received_decisions    papers = received_decision_list(&shelf, instance, &scratch);
     TRY(pool_check_for_failed_allocation(&scratch));
     /* After a correcting ruling, the judgment's own figures prove nothing. */
     if (papers.n == 0 || x->suit->course.corrections.n > 0) return GZ_OK;
@@ -389,9 +385,8 @@ static enum gz_err stop_unless_paper_upholds(const struct paper_inspection *x)
 {
     DEFER(pool_fini) struct memory_pool scratch = {0};
     const struct docket_summary        *course = &x->suit->course;
-    const struct decision_shelf         shelf = {x->litigation->bank, x->litigation->db, x->history,
-                                                 x->suit->reference};
-    const bool                          is_unread =
+    const struct decision_shelf shelf = {x->sources->papers, x->history, x->suit->reference};
+    const bool                  is_unread =
         course->appeal_paper_says == RESULT_ABSENT || course->appeal_paper_says == RESULT_JUDGMENT;
     const bool is_stated = course->appeal_result == RESULT_UPHELD;
     const bool is_by_button = strcmp(x->entry->entered.reason, JUDGMENT_UPHELD_REASON) == 0;
@@ -402,7 +397,7 @@ static enum gz_err stop_unless_paper_upholds(const struct paper_inspection *x)
     return pool_check_for_failed_allocation(&scratch);
 }
 
-enum gz_err paper_doubts_stop_sum(const struct litigation_context *l, struct loan_history *h,
+enum gz_err paper_doubts_stop_sum(const struct loan_sources *s, struct loan_history *h,
                                   struct suit_in_history *suit)
 {
     const struct judgment_entry *entry = judgment_current_operative_part(h, suit->reference);
@@ -411,7 +406,7 @@ enum gz_err paper_doubts_stop_sum(const struct litigation_context *l, struct loa
     TRY(stop_for_remarks(h, suit, outcome, stop));
     stop.cause = STOP_SUPPLIED_VALUE;
     TRY(stop_for_remarks(h, suit, outcome, stop));
-    struct paper_inspection x = {l, h, suit, entry, .is_old_entry = outcome.mark == MARK_UNSTATED};
+    struct paper_inspection x = {s, h, suit, entry, .is_old_entry = outcome.mark == MARK_UNSTATED};
     TRY(stop_unless_paper_upholds(&x));
     return stop_for_unseen_paper(&x);
 }

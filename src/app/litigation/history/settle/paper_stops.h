@@ -1,17 +1,17 @@
 /* Stops a suit's sum where its papers, or the court's data, leave the entered orders in doubt. */
 #pragma once
+#include "app/litigation/history/acts/loan_sources.h"
 #include "app/litigation/history/state/history.h"
-#include "app/litigation/litigation_context.h"
 
 /* Adds staff's entries to course.corrections. An entry of the day of a reported ruling is that
- * ruling. The suit must have its entries. */
+ * ruling. */
 void later_papers_add_entered(struct loan_history *h, struct suit_in_history *suit);
-/* Adds the stops. The suit must have its operative part, compared with the court's. */
+/* Adds the stops. */
 void later_papers_stop_sum(struct loan_history *h, struct suit_in_history *suit);
 
 /* Compares the judgment's orders as staff entered them with those that the court sent. Flags the
  * suit if staff must enter or recheck the orders. If staff knowingly deviated from the court's
- * data, a reviewer must verify the entry. Call this after staff's entries are added to the suit. */
+ * data, a reviewer must verify the entry. */
 enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
                                                     struct suit_in_history *suit);
 /* Stops the sum of an unpaid suit if the court warns that its paper contradicts the data. */
@@ -21,6 +21,6 @@ void        court_operative_part_heed_warning(struct loan_history *h, struct sui
  * current entry and that its officer has not seen. That paper is read, so this may run Poppler and
  * OCR. It also checks unpaid entries of versions that read no paper, but does not recognise their
  * scans. It checks nothing after a correcting ruling, nor an entry that repeats data which the
- * court has compared. The suit must have its operative part. */
-enum gz_err paper_doubts_stop_sum(const struct litigation_context *l, struct loan_history *h,
+ * court has compared. */
+enum gz_err paper_doubts_stop_sum(const struct loan_sources *s, struct loan_history *h,
                                   struct suit_in_history *suit);

@@ -12,7 +12,7 @@ int32_t recovered_payment_first_day(const struct loan_calc_result *calculation);
 /* Assigns each payment received to one of the loan's suits. A repayment goes to the newest suit
  * that was claiming its loan note at the time. Money that staff entered and that the bank's books
  * also show counts on the entered day. Any other repayment in default, or on what a judgment has
- * left, goes to the history's unsued receipts. Call this after judgments_add_to_history. */
+ * left, goes to the history's unsued receipts. */
 enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
                                               const struct loan_calc_input  *input,
                                               const struct loan_calc_result *calculation,

@@ -8,8 +8,7 @@
 /* The code of a span that follows a suit's last sheet. It counts only while the suit is open. */
 #define UNKNOWN_CASH_AWAITED "awaited_cash"
 
-/* `payments_since` is the day from which the bank enters all its payments here, or absent. Call
- * this after the suits' totals were added. */
+/* `payments_since` is the day from which the bank enters all its payments here, or absent. */
 void unknown_cash_add_to_history(const struct loan_facts *f, const struct loan_calc_result *a,
                                  struct date payments_since, struct loan_history *h);
 bool unknown_cash_concerns_suit(const struct loan_history *h, const char *suit);

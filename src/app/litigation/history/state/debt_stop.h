@@ -10,9 +10,9 @@ bool debt_stop_spares_paid_debt(const struct debt_stop *stop);
 
 bool debt_stop_is_named_by(const struct judgment_entry *e, const struct debt_stop *stop);
 
-/* Adds a cause to the suit and copies its texts, of which NULL means "". The caller need not check
- * whether a reviewer or a confirmed balance has answered it. It must be added before
- * judgments_add_to_history decides whether the suit is paid. */
+/* Adds a cause to the suit and copies its texts, of which NULL means "". The caller need not
+ * check whether a reviewer or a confirmed balance has answered it. Only a cause that is known when
+ * the judgment is settled keeps it from counting as paid. */
 void debt_stop_add(struct loan_history *h, struct suit_in_history *suit, struct debt_stop stop);
 
 /* Returns the earliest cause that stops the suit's sum on `day`, or NULL. */

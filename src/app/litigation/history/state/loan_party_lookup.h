@@ -34,8 +34,7 @@ const char *loan_history_borrower_key(const struct loan_history *h);
 const char *key_of_party_named_in_record(const struct loan_history *h, const struct loan_facts *f,
                                          const struct voucher_record *r);
 
-/* Sets each party's display label, which tells apart parties with the same name. Call this once all
- * parties are known. */
+/* Sets each party's display label, which tells apart parties with the same name. */
 void loan_history_label_parties(struct loan_history *h);
 
 /* These name what a record only mentions. Waivers and cached deadlines refer to them. */

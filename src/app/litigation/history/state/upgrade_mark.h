@@ -10,7 +10,7 @@ static inline bool upgrade_mark_is_paid(const struct upgrade_mark *mark)
     return mark->paid_on.year != 0;
 }
 
-/* Gives a paid suit's receipts their old splits. Call it once. */
+/* Gives a paid suit's receipts their old splits. */
 void upgrade_mark_keep_splits(struct suit_in_history *suit);
 
 /* Whether the previous release already had the event that causes the stop. */

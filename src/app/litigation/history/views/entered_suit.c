@@ -6,6 +6,7 @@
 #include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/history/build/loan_history.h"
 #include "app/litigation/history/debt/filed_claim.h"
+#include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "base/beijing.h"
 #include "host/host.h"
@@ -82,10 +83,20 @@ enum gz_err entered_suit_add_missing(const struct litigation_context *l, int64_t
 enum gz_err entered_suit_complete(const struct litigation_context *l, struct loaded_suit *s,
                                   const struct loan_history *h)
 {
-    DEFER(loan_history_free) struct loan_history *own = NULL;
+    DEFER(loan_facts_fini) struct loan_facts             f = {0};
+    DEFER(loan_history_free) struct loan_history        *own = NULL;
+    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
+    json_t                                              *suit;
     if (!suit_reference_is_entered(s->row->reference) || s->is_completed) return GZ_OK;
-    if (h == NULL) TRY(loan_history_read(l, s->row->matter_id, date_in_beijing(clock_now()), &own));
-    return entered_suit_apply_history(l, s, h != NULL ? h : own);
+    TRY(loan_history_read_records(l, s->row->matter_id, &f));
+    if (h == NULL) TRY(loan_history_build_from_records(l, &f, date_in_beijing(clock_now()), &own));
+    TRY(liable_parties_read(l, &f, NULL, &o));
+    TRY(entered_suit_compose(&o, suit_settings_for_branch(l->settings, &f), h != NULL ? h : own,
+                             s->row->reference, &suit));
+    json_decref(s->json);
+    s->json = suit;
+    s->is_completed = true;
+    return GZ_OK;
 }
 
 static json_t *participant_of(const json_t *party, const char *role)

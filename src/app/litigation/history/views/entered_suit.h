@@ -19,7 +19,8 @@ enum gz_err entered_suit_drop(struct db *db, const char *reference);
 enum gz_err entered_suit_add_missing(const struct litigation_context *l, int64_t loan_id,
                                      const struct loan_history *h);
 
-/* Does what entered_suit_apply_history does, but builds the history if `h` is NULL. */
+/* Puts today's court, plaintiff, defendants and collateral into the JSON of `s`, unless it was
+ * drafted here. `h` may be NULL. Call this without the key lock. */
 enum gz_err entered_suit_complete(const struct litigation_context *l, struct loaded_suit *s,
                                   const struct loan_history *h);
 /* Returns a new array of a completed suit's parties, as the courts' API writes participants. */

@@ -1,4 +1,5 @@
 app_sources += files(
   'entered_suit.c',
   'suit_at_court.c',
+  'suit_papers.c',
 )

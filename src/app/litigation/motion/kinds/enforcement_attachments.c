@@ -151,7 +151,8 @@ static enum gz_err add_received_scans(const struct enforcement_attachment_search
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
     const struct motion_suit_context   *m = x->d->context;
-    const struct decision_shelf     shelf = {m->l->bank, m->l->db, m->history, m->suit->reference};
+    const struct decision_shelf shelf = {paper_reader_of_store(m->l->bank, m->l->db), m->history,
+                                         m->suit->reference};
     const struct received_decisions papers = received_decision_list(&shelf, instance, &pool);
     const bool                      is_mediated =
         x->d->debt.decision_kind == DECIDED_BY_SETTLEMENT &&

@@ -4,6 +4,7 @@
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/debt/stopped_debt.h"
 #include "app/litigation/history/state/debt_stop.h"
+#include "app/litigation/history/views/suit_papers.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/motion/kinds/enforcement_rates.h"
 #include "base/wiped_buf.h"

@@ -10,6 +10,7 @@
 #include "app/litigation/history/debt/filed_claim.h"
 #include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
+#include "app/litigation/history/views/suit_papers.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_as_filed.h"
