@@ -42,6 +42,7 @@ const struct suit_field_schema motion_fact_list[MOTION_FACTS_N] = {
     ASKED(DATE, counted_until),
     ASKED(DATE, effective_on),
     ASKED(DATE, ended_on),
+    ASKED(DATE, agreed_on),
     ASKED(DATE, stopped_on),
     ASKED(MONEY, amount),
     {.name = "capitals",

@@ -23,7 +23,7 @@ struct motion_template_values {
     struct bytes             contracts, reserved;
     struct date              asked_on, counted_until, decided_on, effective_on, pay_by, ended_on;
     struct date              stopped_on; /* the day of a provisional sum */
-    struct date              corrected_on;
+    struct date              corrected_on, agreed_on /* of an 执行和解 */;
     struct money             amount, total, paid;
     struct suit_struct_array requests, reasons, things, renewed,
         changed; /* lists of the items that the motion prints */
@@ -33,7 +33,7 @@ struct motion_template_values {
     /* The parties that the motion adds, drops or is directed against, as arrays of suit_party. */
     struct suit_struct_array joined, dropped, respondents;
 };
-enum { MOTION_FACTS_N = 43 };
+enum { MOTION_FACTS_N = 44 };
 extern const struct suit_field_schema motion_fact_list[MOTION_FACTS_N];
 
 /* Builds the motion's document in the arena from a template such as "forms/motion-appeal". Only the

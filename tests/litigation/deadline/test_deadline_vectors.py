@@ -38,7 +38,7 @@ class Vectors(unittest.TestCase):
 
     def test_every_vector(self):
         status, answers = ask_lines(*(vector["input"] for vector in VECTORS))
-        self.assertEqual((status, len(answers)), (1, 165))
+        self.assertEqual((status, len(answers)), (1, 180))
         for vector, got in zip(VECTORS, answers, strict=True):
             with self.subTest(vector["about"]):
                 if "errors" in vector["output"]:

@@ -7,6 +7,7 @@
 #include "api/litigation/suit_commands.h"
 #include "api/litigation/suit_list_page.h"
 #include "app/audit_note.h"
+#include "app/litigation/deadline/agreement_events.h"
 #include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/deadline/enforcement_progress.h"
 #include "app/litigation/deadline/needless_freezes.h"
@@ -179,6 +180,7 @@ static json_t *remark_on_resumption(const struct suit_at_step *x)
 {
     const struct loan_event *last = last_start_or_end_of_enforcement(x);
     if (last == NULL) return json_string(NOT_ENFORCED);
+    if (agreement_events_has_standing(x->loan->history, x->reference)) return NULL;
     if (last->kind == EVENT_ENFORCEMENT) return json_string("正在执行");
     return loan_event_has_choice_value(last, ENFORCEMENT_END_NO_ASSETS)
                ? NULL

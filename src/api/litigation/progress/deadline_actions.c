@@ -52,6 +52,7 @@ static const struct options_for_meeting_deadline {
     [LAST_DAY_REFUND] = {"refunded", .waiver_label = "放弃追索退费"},
     [LAST_DAY_RETRIAL] = {"retrial_asked", .waiver_label = "不申请再审"},
     [LAST_DAY_SLOW] = {.events = "enforcement_ended"},
+    [LAST_DAY_DISTRIBUTION] = {"distribution_objected", .waiver_label = "不提异议"},
     [LAST_DAY_CLAIMS] = {"claimed", .waiver_label = "不申报"},
     [LAST_DAY_SUE] = {"filed released", .waiver_label = "不起诉"},
     [LAST_DAY_RENEW] = {"preserved released", .waiver_label = "不续行"},

@@ -25,7 +25,7 @@
     "joined dropped answered jurisdiction_objection jurisdiction_ruled proof_due hearing "         \
     "withdrawn deemed_withdrawn dismissed decided decision_served settlement_served effective"
 #define IN_FORCE_EVENTS "refunded retrial_asked"
-#define MEASURE_EVENTS  "measure measure_lifted"
+#define MEASURE_EVENTS  "measure measure_lifted distribution_served"
 
 /* For each stage of a suit: the events that can happen next, and the title and message that the
  * suit's page shows at the top when no decision is due. A stage without a title shows no such

@@ -19,6 +19,7 @@ static const struct {
     const char *stage, *codes;
 } staged_codes[] = {
     {"enforcement", "enforcement enforcement_numbered measure measure_lifted enforcement_ended "
+                    "distribution distribution_served distribution_objected "
                     "enforce difference auction_ended"},
     {"appeal",
      "appeal appealed appeal_served appeal_accepted appeal_decision final_served "

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/deadline/agreement_events.h"
 #include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/deadline/enforcement_progress.h"
 #include "app/litigation/deadline/fee_refund_deadlines.h"
@@ -254,6 +255,7 @@ static enum gz_err copy_events_with_payment_periods(const struct loan_history *h
     }
     POOL_EACH(suit, history->suits) TRY(add_effect_of_appeal_settlement(history, suit, day, out));
     earliest_deadlines_add_events(history, day, out);
+    agreement_events_add(history, out);
     return pool_check_for_failed_allocation(&out->pool);
 }
 
@@ -335,7 +337,7 @@ static void silence_if_repaid(const struct loan_history *h, struct deadline *row
 /* While an enforcement runs, the bank has nothing to apply for. */
 static void silence_if_already_applied(const struct loan_history *h, struct deadline *row)
 {
-    if (row->code != LAST_DAY_ENFORCE) return;
+    if (row->code != LAST_DAY_ENFORCE || agreement_events_has_standing(h, row->suit)) return;
     const struct loan_event *step =
         suit_last_event_of_kinds(h, row->suit, ON(ENFORCEMENT) | ON(ENFORCEMENT_ENDED));
     if (loan_event_kind_is_in(step, ON(ENFORCEMENT))) row->level = DEADLINE_QUIET;

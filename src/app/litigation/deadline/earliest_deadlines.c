@@ -1,5 +1,6 @@
 #include "app/litigation/deadline/earliest_deadlines.h"
 
+#include "app/litigation/deadline/agreement_events.h"
 #include "app/litigation/history/course/presumed_effect.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/course/unknown_days.h"
@@ -165,13 +166,17 @@ static bool revise_enforcement_period(const struct loan_history *h, struct date 
 {
     const struct suit_in_history *suit = loan_history_suit_by_reference(h, row->suit);
     const unsigned                days = days_in_doubt(h, row->suit);
-    const bool is_start_known = !(days & (UNKNOWN_EFFECT | UNKNOWN_PAY_BY)) ||
-                                unknown_days_stated_pay_by(h, row->suit).year != 0;
-    if (is_start_known && !(days & (UNKNOWN_APPLICATION | UNKNOWN_END))) return true;
+    const bool              is_start_known = !(days & (UNKNOWN_EFFECT | UNKNOWN_PAY_BY)) ||
+                                             unknown_days_stated_pay_by(h, row->suit).year != 0;
+    const struct loan_event agreed = agreement_events_find_standing(h, row->suit);
+    const bool              is_agreed = agreed.kind == EVENT_ENFORCEMENT_AGREED;
+    const bool              is_course_known =
+        is_agreed ? date_is_known(agreed.on) : is_start_known && !(days & UNKNOWN_APPLICATION);
+    if (is_course_known && !(days & UNKNOWN_END)) return true;
     /* The application may seem late only because the period is counted from its earliest day. */
     if (loan_event_kind_is_in(suit_last_event_of_kinds(h, row->suit, ON_ENFORCING),
                               ON(ENFORCEMENT)) &&
-        row->state != DEADLINE_SUSPENDED_BY_SUIT) {
+        !is_agreed && row->state != DEADLINE_SUSPENDED_BY_SUIT) {
         row->state = DEADLINE_SUSPENDED_BY_SUIT;
         row->level = DEADLINE_QUIET;
     }

@@ -1,5 +1,6 @@
 app_sources += files(
   'loan_work_during_business_suspension.c',
+  'agreement_events.c',
   'repeated_entry.c',
   'repeated_fee.c',
   'validate_manual_event.c',

@@ -27,6 +27,7 @@ static const struct {
     {EVENT_ENFORCEMENT, "申请执行"}, {EVENT_ENFORCEMENT_NUMBERED, "执行立案"},
     {EVENT_PRESERVED, "查封、冻结"}, {EVENT_RELEASED, "解除查封、冻结"},
     {EVENT_MEASURE, "执行措施"}, {EVENT_MEASURE_LIFTED, "解除执行措施"},
+    {EVENT_DISTRIBUTION_SERVED, "收到分配方案"}, {EVENT_DISTRIBUTION_OBJECTED, "分配方案异议"},
     {EVENT_ENFORCEMENT_ENDED, "执行结束"}, {EVENT_PROMISED, "承诺还款"},
     {EVENT_BANKRUPTCY, "受理破产"}, {EVENT_CLAIMED, "申报债权"}};
 // clang-format on

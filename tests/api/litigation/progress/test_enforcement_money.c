@@ -246,6 +246,32 @@ static void a_plan_agreed_in_enforcement_is_an_agreement_too(void **state)
     assert_true(stop_of(&d) == STOP_AGREEMENT_LATE && d.debt.suit->judged.stops.n == 1);
 }
 
+static void assert_period(struct judged_desk *d, enum deadline_state state, const char *last)
+{
+    DEFER(loan_history_free) struct loan_history  *cached = NULL;
+    DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
+    read_debt(d);
+    DEFER(json_unref) json_t *kept = loan_history_encode(d->history);
+    assert_ok(loan_history_decode(kept, &cached));
+    assert_ok(deadline_rows_calculate(cached, cached->day, NULL, &rows));
+    const struct deadline *row = deadline_rows_find(&rows, LAST_DAY_ENFORCE, "S");
+    assert_int_equal(row->state, state);
+    assert_string_equal(iso_date_text_of(row->last).text, last);
+}
+
+static void an_agreed_offer_starts_the_two_years_like_typed_terms(void **state)
+{
+    DESK;
+    const struct litigation_context l = litigation_of(&d);
+    enter_step(&d, "{'event':'promised','on':'2025-06-20','until':'2025-07-01'}");
+    assert_period(&d, DEADLINE_SUSPENDED_BY_SUIT, "2027-07-01");
+    store_old_plan(&l, d.sued.suit.matter_id, SETTLEMENT_AGREED, "2025-06-20", "2025-07-01",
+                   9000000);
+    assert_period(&d, DEADLINE_RUNNING, "2027-07-01");
+    STEP("measure", "06-23", "执行和解", "");
+    assert_period(&d, DEADLINE_RUNNING, "2027-07-01");
+}
+
 static void a_repayment_after_the_upgrade_is_not_matched_by_date(void **state)
 {
     DESK;
@@ -307,6 +333,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(an_agreement_on_paper_runs_is_kept_or_is_paid_late),
         INSTALLED_TEST(an_agreement_may_leave_the_rest_owed),
         INSTALLED_TEST(a_plan_agreed_in_enforcement_is_an_agreement_too),
+        INSTALLED_TEST(an_agreed_offer_starts_the_two_years_like_typed_terms),
     };
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);

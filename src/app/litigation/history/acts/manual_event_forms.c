@@ -76,6 +76,10 @@ const struct manual_entry_form entered_forms[] = {
      "到账的款项、和解条款和抵债金额，请随后另行登记。", false},
     {"measure_lifted", "解除执行措施", "on=解除日 suit measure party?=被执行人 thing?",
      "撤回拍卖、和解不再履行、中止后恢复执行的，也在此登记。", false},
+    {"distribution_served", "收到分配方案", "on=收到日 suit",
+     "对金额或顺位有异议的，须在 15 日内书面提出。", false},
+    {"distribution_objected", "已对分配方案提出异议", "on=提交日 suit",
+     "其他当事人反对的，本行须在收到通知后 15 日内起诉。", false},
     {"enforcement_ended", "执行结束", "on=结束日 suit how", NULL, true},
 };
 static const struct manual_entry_form row_forms[] = {

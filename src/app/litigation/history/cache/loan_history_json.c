@@ -37,6 +37,7 @@ static const struct json_field_to_member_mapping loan_members[] = {
     OWN(loan_history, plan.standing.since, SMALL),
     OWN(loan_history, plan.notes, NAMES),
     OWN(loan_history, plan.paper_record, NAME),
+    OWN(loan_history, plan.agreed_day, SMALL),
     {0}};
 static const struct json_field_to_member_mapping party_members[] = {
     OWN(party_in_history, key, TEXT),

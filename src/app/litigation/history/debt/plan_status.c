@@ -1,6 +1,10 @@
 #include "app/litigation/history/debt/plan_status.h"
 
 #include "app/litigation/history/course/enforcement_measure.h"
+#include "app/litigation/history/course/suit_progress.h"
+
+/* A plan that is signed at court may have been agreed so many days earlier. */
+enum { SIGNING_DAYS = 30 };
 
 struct enforcement_agreement enforcement_agreement_of(const struct loan_history    *h,
                                                       const struct suit_in_history *suit)
@@ -33,6 +37,35 @@ bool enforcement_agreement_governs(const struct loan_history          *h,
                                    const struct enforcement_agreement *a)
 {
     return a->entry != NULL && bytes_equal_c_string(h->plan.paper_record, a->entry->record);
+}
+
+/* A filing that lists no notes claims them all. */
+static bool plan_covers_suit(const struct loan_history *h, const struct suit_in_history *suit)
+{
+    const struct loan_event *filed = suit_last_event_of_kinds(h, suit->reference, ON(FILED));
+    if (filed == NULL || filed->notes.n == 0) return h->plan.notes.n > 0;
+    POOL_EACH(note, filed->notes)
+        if (identifier_list_contains(h->plan.notes, *note)) return true;
+    return false;
+}
+
+bool enforcement_agreement_is_offer(const struct loan_history    *h,
+                                    const struct suit_in_history *suit,
+                                    const struct loan_event      *measure)
+{
+    const struct agreed_repayment_plan *p = &h->plan;
+    if (p->paper_record.n > 0 || p->standing.state == INSTALMENT_PLAN_NONE ||
+        !plan_covers_suit(h, suit))
+        return false;
+    if (measure != NULL)
+        return p->agreed_day >= date_to_days(measure->on) - SIGNING_DAYS &&
+               (p->standing.state != INSTALMENT_PLAN_BREACHED ||
+                p->standing.since > date_to_days(measure->on));
+    POOL_EACH(e, h->events)
+        if (e->kind == EVENT_ENFORCEMENT && bytes_equal_c_string(e->suit, suit->reference) &&
+            loan_event_days_since_1970(e) <= p->agreed_day)
+            return true;
+    return false;
 }
 
 const struct agreed_repayment_plan *agreed_plan_from_offers(const struct agreed_repayment_plan *p)

@@ -26,6 +26,11 @@ struct enforcement_agreement enforcement_agreement_of(const struct loan_history 
 /* Whether the agreement's typed terms are the loan's plan. */
 bool                         enforcement_agreement_governs(const struct loan_history          *h,
                                                            const struct enforcement_agreement *a);
+/* Whether the loan's plan comes from an offer, and is the suit's 执行和解: the one of `measure`, or
+ * without a measure one that was agreed during the enforcement. */
+bool                         enforcement_agreement_is_offer(const struct loan_history    *h,
+                                                            const struct suit_in_history *suit,
+                                                            const struct loan_event      *measure);
 
 /* Returns the plan that comes from the loan's offers. An 执行和解 on paper concerns neither these
  * nor a suit about another part of the loan. */

@@ -101,34 +101,13 @@ enum gz_err debt_stop_finish_history(const struct loan_sources *s, struct loan_h
     return s->is_intake_closed ? stop_sums_after_service(s->intake_closed_on, h) : GZ_OK;
 }
 
-/* Whether the loan's plan comes from an offer, and is this suit's 执行和解. */
-static bool is_offer_agreed_in_enforcement(struct loan_history          *h,
-                                           const struct suit_in_history *suit,
-                                           const struct loan_event      *measure)
-{
-    const struct agreed_repayment_plan *p = &h->plan;
-    bool                                covers = false;
-    if (p->paper_record.n > 0 || p->standing.state == INSTALMENT_PLAN_NONE) return false;
-    const struct identifier_list notes = agreed_plan_notes_of_suit(h, suit);
-    POOL_EACH(note, notes) covers |= identifier_list_contains(p->notes, *note);
-    if (measure != NULL)
-        return covers && p->agreed_day >= date_to_days(measure->on) - SIGNING_DAYS &&
-               (p->standing.state != INSTALMENT_PLAN_BREACHED ||
-                p->standing.since > date_to_days(measure->on));
-    POOL_EACH(e, h->events)
-        if (e->kind == EVENT_ENFORCEMENT && bytes_equal_c_string(e->suit, suit->reference) &&
-            loan_event_days_since_1970(e) <= p->agreed_day)
-            return covers;
-    return false;
-}
-
 /* LAW 执行和解规定#15 */
 static void stop_for_agreement(struct loan_history *h, struct suit_in_history *suit,
                                const struct enforcement_agreement *a)
 {
     const struct instalment_plan_status *s = &h->plan.standing;
     const struct loan_event             *measure = a->is_lifted ? NULL : a->measure;
-    if (enforcement_agreement_governs(h, a) || is_offer_agreed_in_enforcement(h, suit, measure)) {
+    if (enforcement_agreement_governs(h, a) || enforcement_agreement_is_offer(h, suit, measure)) {
         if (s->state == INSTALMENT_PLAN_BREACHED && s->next_number == 0)
             debt_stop_add(
                 h, suit,
@@ -168,7 +147,7 @@ static enum gz_err add_agreement_tasks(struct loan_history *h, const struct suit
                suit_enforcement_completed_event(h, suit->reference) == NULL) {
         TRY(buf_add_all(&text, "执行和解中",
                         date_in_chinese(date_of_days(s->first_missed_day)).text,
-                        "到期的一期未按期付足：可请法院恢复执行，恢复后登记“解除执行措施”。"));
+                        "到期的一期未按期付足：可申请恢复执行，提交后登记“已申请执行”。"));
     }
     check.kind = CHECK_AGREEMENT;
     if (text.n > 0) discrepancy_add_to_history(h, check, buf_bytes(&text));

@@ -363,8 +363,10 @@ enum gz_err agreed_plan_add_to_history(const struct loan_sources *sources, struc
     return GZ_OK;
 }
 
-struct identifier_list agreed_plan_notes_of_suit(struct loan_history          *h,
-                                                 const struct suit_in_history *suit)
+enum { PAPER_NUMBERS_FROM = 1 << 20 /* beyond the numbers of a loan's offers */ };
+
+static struct identifier_list agreed_plan_notes_of_suit(struct loan_history          *h,
+                                                        const struct suit_in_history *suit)
 {
     const struct loan_event *filed = suit_last_event_of_kinds(h, suit->reference, ON(FILED));
     struct identifier_list   all = {0};

@@ -17,13 +17,5 @@ struct notes_and_payments_behind_offer notes_and_payments_for_new_offer(
     const struct loan_facts *f, const struct loan_calc_result *a, const struct loan_history *h,
     struct memory_pool *pool);
 
-enum {
-    PAPER_NUMBERS_FROM = 1 << 20, /* beyond the numbers of a loan's offers */
-    SIGNING_DAYS = 30, /* A plan that is signed at court may have been agreed so much earlier. */
-};
-
-struct identifier_list agreed_plan_notes_of_suit(struct loan_history          *h,
-                                                 const struct suit_in_history *suit);
-
 /* Replaces h->plan with typed terms that are newer. */
 void enforcement_agreement_adopt(struct loan_history *h);

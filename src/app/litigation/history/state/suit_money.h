@@ -114,7 +114,7 @@ struct suit_totals {
 };
 
 /* A loan's agreed repayment plan and how far it is fulfilled. A cached copy holds only the loan
- * notes covered, the plan's state, and when that state began. */
+ * notes covered, the plan's state, when that state began, and the day of the agreement. */
 struct agreed_repayment_plan {
     /* How far the plan is fulfilled. The state is INSTALMENT_PLAN_NONE if no plan was agreed, or if
      * a mediated settlement (调解书) has replaced the plan. */

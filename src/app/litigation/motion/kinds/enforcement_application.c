@@ -1,5 +1,5 @@
 /* The application to start or resume enforcement (申请执行). LAW 民事诉讼法#247 #250
- * 民诉解释#517 */
+ * 民诉解释#465 #517 */
 #include <string.h>
 
 #include "app/litigation/history/acts/staff_judgment_entries.h"
@@ -15,6 +15,7 @@
 #include "app/litigation/history/settle/unknown_cash.h"
 #include "app/litigation/history/state/member_json.h"
 #include "app/litigation/motion/kinds/enforcement_claim.h"
+#include "app/litigation/deadline/agreement_events.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/motion/kinds/enforcement_attachments.h"
@@ -42,6 +43,18 @@ static const struct loan_event *find_enforcement_ended_for_lack_of_assets(
     return loan_event_has_choice_value(last, ENFORCEMENT_END_NO_ASSETS) ? last : NULL;
 }
 
+/* Returns the event after which the enforcement is to be resumed: its end for lack of assets, or
+ * an 执行和解, whichever is later. The kind is EVENT_UNKNOWN for any other application. */
+static struct loan_event find_ground_for_resumption(const struct motion_builder *d)
+{
+    const struct loan_event *end = find_enforcement_ended_for_lack_of_assets(d);
+    const struct loan_event  agreed =
+        agreement_events_find_standing(d->context->history, d->context->suit->reference);
+    if (date_is_known(agreed.on) && date_to_days(agreed.on) >= loan_event_days_since_1970(end))
+        return agreed;
+    return end != NULL ? *end : (struct loan_event){.kind = EVENT_UNKNOWN};
+}
+
 /* Unlike other stops, this one needs only staff's own answer. But it must not cost the right. */
 static enum gz_err check_payments_have_places(const struct motion_builder *d)
 {
@@ -58,6 +71,17 @@ static enum gz_err check_payments_have_places(const struct motion_builder *d)
             date_to_days(row->last) <= date_to_days(d->context->today) + URGENT_DAYS)
             return GZ_OK;
     return refuse(d->why, GZ_CONFLICT, "还款是否已扣除不明：请先“确认还款是否已扣除”");
+}
+
+static enum gz_err check_not_running(const struct motion_builder *d, const struct loan_event *last)
+{
+    if (!loan_event_kind_is_in(last, ON(ENFORCEMENT)) ||
+        find_ground_for_resumption(d).kind != EVENT_UNKNOWN)
+        return GZ_OK;
+    return refuse(d->why, GZ_CONFLICT,
+                  agreement_events_has_standing(d->context->history, d->context->suit->reference)
+                      ? "执行和解的日期不详，而申请书须写明：请先以“执行措施”登记和解"
+                      : "已申请执行：如有新的财产线索，请告知执行法官");
 }
 
 static enum gz_err check_enforceable(struct motion_builder              *d,
@@ -79,8 +103,7 @@ static enum gz_err check_enforceable(struct motion_builder              *d,
                       "本案债权已转让：应由受让人申请执行；已转回的，请先补录贷款状态");
     if (d->file.motion_received_on[MOTION_ENFORCEMENT].year != 0 && last == NULL)
         return refuse(d->why, GZ_CONFLICT, "执行申请已提交：请等待法院办理");
-    if (loan_event_kind_is_in(last, ON(ENFORCEMENT)))
-        return refuse(d->why, GZ_CONFLICT, "已申请执行：如有新的财产线索，请告知执行法官");
+    TRY(check_not_running(d, last));
     /* The text can do without the day of effect, if later steps show that the decision is final. */
     const unsigned unknown =
         debt->unknown_days &
@@ -161,12 +184,15 @@ enum gz_err enforcement_application_read_debt(struct motion_builder *d)
     if (ended != NULL && ended->place.year != 0)
         json_object_set_new(progress, "on", json_of_date(ended->place));
     motion_watch_fact_for_changes(d, "执行的进展", progress);
+    const struct loan_event ground = find_ground_for_resumption(d);
+    if (ground.kind == EVENT_ENFORCEMENT_AGREED)
+        motion_watch_fact_for_changes(d, "执行和解", json_of_date(ground.on));
     return GZ_OK;
 }
 
 static enum gz_err build_enforcement_form(struct motion_builder *d)
 {
-    const struct loan_event *end = find_enforcement_ended_for_lack_of_assets(d);
+    const struct loan_event ground = find_ground_for_resumption(d);
     TRY(enforcement_application_read_debt(d));
     int64_t overdue = d->debt.owed.overdue;
     bool    is_provisional = d->debt.calculated.stop != NULL;
@@ -175,7 +201,8 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
     TRY(enforcement_claim_check_other_loans(d, &overdue, &is_provisional));
     const json_int_t licence = enforcement_attachments_licence(d);
     if (licence > 0) motion_watch_fact_for_changes(d, "营业执照", json_integer(licence));
-    if (end != NULL) json_object_set_new(d->form, "name", json_string("申请恢复执行"));
+    if (ground.kind != EVENT_UNKNOWN)
+        json_object_set_new(d->form, "name", json_string("申请恢复执行"));
     const bool has_account = motion_watch_bank_account_for_changes(d);
     json_object_set_new(d->form, "says",
                         json_sprintf("按%s申请执行，扣除已收回的款项后，%s%s。%s",
@@ -183,7 +210,7 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
                                      is_provisional ? "欠款待核定，暂计" : "到期未付",
                                      format_yuan_for_display(money_of_fen(overdue)).text,
                                      has_account ? "" : ACCOUNT_ADVICE));
-    return enforcement_property_ask(d, end);
+    return enforcement_property_ask(d, ground.kind == EVENT_ENFORCEMENT_ENDED ? &ground : NULL);
 }
 
 static void show_amount_to_reviewer(struct motion_builder *d, const char *name, int64_t amount_fen)
@@ -426,8 +453,8 @@ static enum gz_err add_enforcement_documents(struct motion_builder          *d,
                                              const struct enforcement_claim *claim)
 {
     DEFER(enforcement_attachments_fini) struct enforcement_attachments copies = {0};
-    const struct loan_event *end = find_enforcement_ended_for_lack_of_assets(d);
-    TRY(enforcement_attachments_find(d, end != NULL, &copies));
+    const struct loan_event ground = find_ground_for_resumption(d);
+    TRY(enforcement_attachments_find(d, &ground, &copies));
     DEFER(json_unref) json_t *facts = JSON_OBJECT_OF(
         PUT("respondents", json_incref(claim->respondents)),
         PUT("debtors", motion_join_texts(claim->names, NULL, "、")),
@@ -438,7 +465,8 @@ static enum gz_err add_enforcement_documents(struct motion_builder          *d,
         PUT("deducted", json_incref(claim->deducted)),
         PUT("unplaced", json_incref(claim->unplaced)), PUT("things", enforcement_property_lines(d)),
         PUT("attachments", list_attachment_titles(claim->sheet_titles, &copies)),
-        PUT_IF(end != NULL, "ended_on", end->on));
+        PUT_IF(ground.kind == EVENT_ENFORCEMENT_ENDED, "ended_on", ground.on),
+        PUT_IF(ground.kind == EVENT_ENFORCEMENT_AGREED, "agreed_on", ground.on));
     TRY(set_judgment_template_fields(d, facts));
     if (claim->case_facts != NULL && json_object_update(facts, claim->case_facts) != 0)
         return GZ_MEMORY;
@@ -535,7 +563,7 @@ static enum gz_err write_enforcement_application(struct motion_builder *d)
     json_object_set_new(
         d->text, "says",
         json_sprintf("申请%s执行%s",
-                     find_enforcement_ended_for_lack_of_assets(d) != NULL ? "恢复" : "",
+                     find_ground_for_resumption(d).kind != EVENT_UNKNOWN ? "恢复" : "",
                      format_yuan_for_display(amount).text));
     json_object_set_new(d->text, "amount", json_of_money(amount));
     motion_set_filing_field(d, "amount", json_of_money(amount));

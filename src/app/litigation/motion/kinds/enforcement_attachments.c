@@ -196,7 +196,8 @@ static enum gz_err attach_proof_of_effect(struct enforcement_attachment_search *
     return json_append(x->out->documents, json_incref(extract));
 }
 
-static enum gz_err attach_court_documents(struct enforcement_attachment_search *x, bool is_resumed)
+static enum gz_err attach_court_documents(struct enforcement_attachment_search *x,
+                                          const struct loan_event              *ground)
 {
     const struct judgment_debt_summary *debt = &x->d->debt;
     const char                         *paper = debt->paper_name;
@@ -211,7 +212,12 @@ static enum gz_err attach_court_documents(struct enforcement_attachment_search *
             x, "other", "补正裁定书",
             json_pack("[o*, o*]", file_reference_of_court_paper(x, one->pdf_hash),
                       file_reference_of_scan(one->record))));
-    if (!is_resumed) return attach_proof_of_effect(x);
+    if (ground->kind == EVENT_UNKNOWN) return attach_proof_of_effect(x);
+    if (ground->kind == EVENT_ENFORCEMENT_AGREED)
+        return attach_first_usable_file_or_list_missing(
+            x, "other", "执行和解协议",
+            json_pack("[o*]",
+                      ground->record == NULL ? NULL : file_reference_of_scan(ground->record)));
     return attach_first_usable_file_or_list_missing(
         x, "other", "终结本次执行程序的裁定",
         find_files_of_latest_docket_entry(x, DOCKET_ENFORCEMENT_ENDED, EVENT_ENFORCEMENT_ENDED));
@@ -265,7 +271,8 @@ static enum gz_err attach_debtor_identity_documents(struct enforcement_attachmen
                                                     json_pack("[{s:o}]", "records", records));
 }
 
-enum gz_err enforcement_attachments_find(const struct motion_builder *d, bool is_resumed,
+enum gz_err enforcement_attachments_find(const struct motion_builder    *d,
+                                         const struct loan_event        *ground,
                                          struct enforcement_attachments *out)
 {
     DEFER(court_sync_state_fini) struct court_sync_state                           feed = {0};
@@ -278,7 +285,7 @@ enum gz_err enforcement_attachments_find(const struct motion_builder *d, bool is
     TRY(court_sync_state_get(d->context->l->db, &feed));
     x.bytes_max = court_file_size_limit(&feed, "name", json_member_bytes(d->file.parties, "court"));
     if (x.bytes_max > COPY_BYTES_MAX) x.bytes_max = COPY_BYTES_MAX;
-    TRY(attach_court_documents(&x, is_resumed));
+    TRY(attach_court_documents(&x, ground));
     TRY(attach_bank_powers_of_attorney_and_ids(&x));
     TRY(attach_debtor_identity_documents(&x));
     const json_int_t licence = enforcement_attachments_licence(d);

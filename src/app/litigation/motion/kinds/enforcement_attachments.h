@@ -13,9 +13,10 @@ struct enforcement_attachments {
 void enforcement_attachments_fini(struct enforcement_attachments *c);
 
 /* Finds the documents to attach to an application for enforcement. An unreadable or oversized file
- * is listed as missing. If enforcement is being resumed, the ruling that ended the previous
- * enforcement is attached too. *out must be zeroed. */
-enum gz_err enforcement_attachments_find(const struct motion_builder *d, bool is_resumed,
+ * is listed as missing. For a resumption, the paper of its `ground` is attached too: the ruling
+ * that ended the enforcement, or the 执行和解. *out must be zeroed. */
+enum gz_err enforcement_attachments_find(const struct motion_builder    *d,
+                                         const struct loan_event        *ground,
                                          struct enforcement_attachments *out);
 /* Returns the version of the settings that holds the bank's licence, or 0. */
 json_int_t  enforcement_attachments_licence(const struct motion_builder *d);
