@@ -72,6 +72,11 @@ static struct fixing exhibit_with(enum exhibit_form form, struct fixing third)
                              &(struct exhibit_basis){form, true, records, COUNT_OF(records)});
 }
 
+static struct fixing printed_with(struct fixing third)
+{
+    return exhibit_with(EXHIBIT_PRINTED, third);
+}
+
 static void assert_label(struct fixing f, const char *label, const char *tone)
 {
     char words[DELAY_LABEL_SIZE];
@@ -81,14 +86,11 @@ static void assert_label(struct fixing f, const char *label, const char *tone)
 
 static void a_paper_is_as_late_as_its_latest_record(void **)
 {
-    const enum exhibit_form form = EXHIBIT_PRINTED;
-    const struct fixing     paper =
-                                exhibit_with(form, (struct fixing){.happened = july, .fixed = july}),
-                            late = exhibit_with(form,
-                                                (struct fixing){.happened = june, .fixed = december}),
-                            silent = exhibit_with(form, (struct fixing){.fixed = june}),
-                            imported =
-                                exhibit_with(form, (struct fixing){.fixed = june, .is_imported = true});
+    const struct fixing paper = printed_with((struct fixing){.happened = july, .fixed = july});
+    const struct fixing late = printed_with((struct fixing){.happened = june, .fixed = december});
+    const struct fixing silent = printed_with((struct fixing){.fixed = june});
+    const struct fixing imported =
+        printed_with((struct fixing){.fixed = june, .is_imported = true});
     assert_label(paper, "原始记录当日存证", "ok");
     assert_int_equal(paper.basis.since.month, 6);
     /* One of three records was fixed half a year late. */

@@ -4,7 +4,7 @@
 #include "app/verify/known_kinds.h"
 #include "check.h"
 
-static struct fixing fixing_of_exhibit(const char *title)
+static struct fixing fixing_by_title(const char *title)
 {
     struct disclosure    fields[] = {{BYTES_LIT("title"), bytes_str(title)},
                                      {BYTES_LIT("records_n"), BYTES_LIT("\"2\"")}};
@@ -19,8 +19,8 @@ static struct fixing fixing_of_exhibit(const char *title)
 
 static void bound_scans_are_neither_made_for_the_suit_nor_timely(void **)
 {
-    const struct fixing bound = fixing_of_exhibit("\"扫描件合订本\"");
-    assert_true(fixing_of_exhibit("\"还款明细\"").is_made);
+    const struct fixing bound = fixing_by_title("\"扫描件合订本\"");
+    assert_true(fixing_by_title("\"还款明细\"").is_made);
     assert_false(bound.is_made);
     assert_string_equal(recording_delay_status_colour(&bound), "warn");
 }

@@ -319,7 +319,7 @@ static void each_rate_accrues_on_its_own_notes(void **)
     assert_accrues(&d.award, "2026-09-30 principal 600000.00@6.525 principal 300000.00@27 "
                              "interest 7395.00@6.525 interest 15300.00@27");
     assert_false(d.award.is_rate_frozen);
-    assert_sheet(&d, "借据3罚息");
+    assert_sheet(&d, "借据JJ-C 罚息");
     decide((struct trial){.question =
                               "{\"principal\":\"300000.00\",\"annual_rate\":\"4.35\","
                               "\"penalty_surcharge\":\"50\",\"rate_steps\":[{\"from\":"
