@@ -97,7 +97,7 @@ class Office:
         elif self.officer.ask(f"suits/{loan.suit.reference}")["refused"]["file"] == "":
             self.hand_in(loan)
         else:
-            self.press_now(loan.suit.reference, "again", "answers")
+            self.press_now(loan.suit.reference, "explain", "answers", {"why": "原件当面提交"})
             self.press_now(loan.suit.reference, "draft", "draft")
             loan.tasks = {"approve"}
 

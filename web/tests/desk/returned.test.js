@@ -3,10 +3,11 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
+import { until } from '../wait.js'
 import { BANK, COURT, checkPage, openPage, sendNow, signIn } from '../world.js'
 import { SCAN, act, approve, atStage, clerk, day, demand, fileSuit } from './mending.js'
-import { fill, must, now, paperAtCourt, press } from './mending.js'
-import { KNOWN, draft, feng, goTo, guaranteed, open, playRows, title, yu } from './rows.js'
+import { fill, must, now, paperAtCourt, press, tryToFile } from './mending.js'
+import { KNOWN, draft, explain, feng, goTo, guaranteed, open, playRows, title, yu } from './rows.js'
 
 const rules = new URL('../../../data/court/policy-1.json', import.meta.url)
 const { reasons, labels } = JSON.parse(readFileSync(rules, 'utf8'))
@@ -18,8 +19,24 @@ const newScan = (mark) => ({
 })
 const addText = (text) => (here) =>
   act(here, '添加补充内容', { 补充的内容: text, 理由: '法院要求' })
-const addEvidence = (mark) => (here) =>
-  act(here, '补充证据', { ...newScan(mark), 证据种类: '借款合同', 证明目的: mark })
+const isPhone = (one) => one.with?.member === 'phone'
+/** A change of the complaint is no file, so it does not answer the request. */
+const replaceContract = async (here, loan, words) => {
+  const { defendants } = await must('yu', `suits/${loan.id}/facts`)
+  const phone = defendants[0].entries.flatMap(({ acts }) => acts ?? []).find(isPhone)
+  const change = { act: phone.event, ...phone.with, value: '15410000088', source: '本人确认' }
+  await must('yu', `suits/${loan.id}/events`, change)
+  await open(yu, loan)
+  await press(here, '确认已修改')
+  await yu.getByText('本项须提交新文件').waitFor()
+  await press(here, '在“证据”中替换文件')
+  const contract = yu.locator('tbody', { hasText: '借款合同' }).first()
+  await act(contract, '替换文件', { ...newScan('清晰件'), 理由: '法院要求' })
+  await until(async () => /已替换/.test(JSON.stringify(await must('yu', `suits/${loan.id}/facts`))))
+  await open(yu, loan)
+  await press(demand(yu, words), '确认已修改')
+}
+const reseal = (here) => press(here, '批准后盖章并重新提交')
 const changeSettings = (button, values) => async (here, loan, words) => {
   await open(feng, loan)
   await press(demand(feng, words), button)
@@ -44,6 +61,20 @@ const uploadSealedPapers = async (reference) => {
   }
 }
 
+/** The papers keep their seals, so a second promise would send the rejected scan again. */
+const promiseSameSeal = async (loan, reference, code) => {
+  clerk('supplement', reference, '--reason', code)
+  await atStage(reference, 'supplement')
+  await open(yu, loan)
+  await reseal(demand(yu, labels[code]))
+  await title(yu, '已全部答复')
+  await draft(loan, '第 3 版待另一人复核')
+  await approve(reference)
+  await open(yu, loan)
+  await uploadSealedPapers(reference)
+  assert.match(await tryToFile(reference), /与上次提交的相同/)
+}
+
 /** How each reason is mended, what the court's page then says, and [a paper, words in it]. */
 const WAYS = {
   identity_unclear: [
@@ -63,10 +94,14 @@ const WAYS = {
     '已提交',
     ['起诉状', '新民路66号'],
   ],
-  signature_missing: [(here) => press(here, '批准后盖章并重新提交'), '已提交'],
-  evidence_unreadable: [addEvidence('清晰件'), '已提交', ['证据清单', '清晰件']],
-  evidence_differs: [addEvidence('核对件'), '已提交', ['证据清单', '核对件']],
-  evidence_list_missing: [(here) => press(here, '重新提交'), '已提交'],
+  signature_missing: [reseal, '已提交'],
+  evidence_unreadable: [replaceContract, '已提交'],
+  evidence_differs: [
+    (here) => explain(here, '原件当面提交'),
+    '无法核对',
+    ['补正说明', '原件当面提交'],
+  ],
+  evidence_list_missing: [reseal, '已提交'],
   service_address_missing: [
     changeSettings('修改原告送达地址', { 收件人: '安然' }),
     '已提交',
@@ -101,7 +136,7 @@ for (const { code } of reasons)
     await draft(loan, '第 2 版待另一人复核')
     await approve(reference)
     await open(yu, loan)
-    if (code === 'signature_missing') await uploadSealedPapers(reference)
+    if (mend === reseal) await uploadSealedPapers(reference)
     await sendNow(yu, () => press(now(yu), '提交补正材料'))
     await atStage(reference, 'review')
 
@@ -111,4 +146,5 @@ for (const { code } of reasons)
     const item = court.locator('.asked li', { hasText: labels[code] })
     assert.match(await item.innerText(), new RegExp(`^${verdict}`))
     if (paper) assert.ok((await paperAtCourt(reference, paper)).text.includes(words), words)
+    if (code === 'signature_missing') await promiseSameSeal(loan, reference, code)
   })

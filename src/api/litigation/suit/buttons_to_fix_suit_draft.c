@@ -9,6 +9,7 @@
 #include "app/loan/books_claim.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/suit_field_schema.h"
 
 enum { REMEDY_KEYWORD_MAX = 48, RECORD_LINKS_MAX = 4 };
 
@@ -171,6 +172,15 @@ static bool offer_link_to_suit_tab(const struct draft_problem_context *p, const 
     return name != NULL;
 }
 
+static bool offer_link_to_replace_evidence(const struct draft_problem_context *p,
+                                           const char *remedy_argument, json_t *actions)
+{
+    append_link_action("在“证据”中替换文件",
+                       json_sprintf("/suits/%s?view=evidence", suit_reference_or_loan_id(p)),
+                       actions);
+    return remedy_argument[0] == 0;
+}
+
 static bool offer_link_to_review_scans(const struct draft_problem_context *,
                                        const char *remedy_argument, json_t *actions)
 {
@@ -244,7 +254,6 @@ static bool offer_no_button(const struct draft_problem_context *, const char *re
 static const struct resend_or_not_sue_option {
     const char *keyword, *button_label, *explanation, *reason_prompt, *completion_message;
 } recordable_remedies[] = {
-    {"again", "重新提交", NULL, NULL, "随本次补正重新提交。"},
     {"reseal", "批准后盖章并重新提交", NULL, NULL, "盖章后随本次补正重新提交。"},
     {"end:bankrupt", "登记已申报债权",
      "债权须向管理人申报。申报所需的欠款计算和证据，可在下方及贷款详情页打印。", "申报日期和管理人",
@@ -363,6 +372,7 @@ static bool add_fix_buttons_for_keyword(const struct draft_problem_context *p, s
                     {"zero", offer_causes_of_zero_balance},
                     {"settings", offer_link_to_settings_form},
                     {"view", offer_link_to_suit_tab},
+                    {"exchange", offer_link_to_replace_evidence},
                     {"scans", offer_link_to_review_scans},
                     {"draft", offer_button_to_redraft_suit},
                     {"wait", offer_no_button},
@@ -394,19 +404,50 @@ bool draft_problem_add_fix_buttons(const struct draft_problem_context *p,
 }
 
 /* Maps each reason that a court can give for requesting corrections to the buttons with which staff
- * can make them. The court names only a reason, never the wrong field. */
-static const char *const remedies_by_reason[][2] = {
-    {"identity_unclear", "evidence:identity view:evidence again"},
-    {"authority_unclear", "settings:agents reseal"},
-    {"jurisdiction_unclear", "own:remarks settings:text"},
-    {"claims_unclear", "own:claims view:claim"},
-    {"defendant_unclear", "party:address party:phone party:identity"},
-    {"signature_missing", "reseal"},
-    {"evidence_unreadable", "evidence view:evidence again"},
-    {"evidence_differs", "evidence view:evidence again"},
-    {"evidence_list_missing", "again"},
-    {"service_address_missing", "again settings:service"},
+ * can make them. The court names only a reason, never the wrong field. No button merely sends a
+ * file again: the court would get what it has already rejected. */
+static const struct court_reason {
+    const char *code, *remedies;
+    bool        asks_for_evidence;
+} court_reasons[] = {
+    {"identity_unclear", "evidence:identity exchange reseal", true},
+    {"authority_unclear", "settings:agents reseal", false},
+    {"jurisdiction_unclear", "own:remarks settings:text", false},
+    {"claims_unclear", "own:claims view:claim", false},
+    {"defendant_unclear", "party:address party:phone party:identity", false},
+    {"signature_missing", "reseal", false},
+    {"evidence_unreadable", "exchange evidence", true},
+    {"evidence_differs", "exchange evidence", true},
+    {"evidence_list_missing", "reseal", false},
+    {"service_address_missing", "reseal settings:service", false},
 };
+
+static const struct court_reason *find_court_reason(const struct draft_change_request *request)
+{
+    for (size_t i = 0; i < COUNT_OF(court_reasons); i++)
+        if (strcmp(request->code, court_reasons[i].code) == 0) return &court_reasons[i];
+    return NULL;
+}
+
+bool change_request_takes_reseal(const struct draft_change_request *request)
+{
+    const struct court_reason *reason = find_court_reason(request);
+    return request->from == REQUESTED_BY_COURT &&
+           (reason == NULL ||
+            spaced_list_contains_word(bytes_str(reason->remedies), BYTES_LIT("reseal")));
+}
+
+json_t *change_request_filter_edits(const struct draft_change_request *request, const json_t *edits)
+{
+    const struct court_reason *reason = find_court_reason(request);
+    json_t                    *list = json_array();
+    JSON_EACH(edit, edits)
+        if (reason == NULL || !reason->asks_for_evidence ||
+            json_member_is(edit, "topic", "evidence"))
+            json_array_append(list, edit);
+    return list;
+}
+
 /* Maps words in a reviewer's or court's free-text request for changes to the buttons with which
  * staff can make those changes. */
 static const struct {
@@ -477,11 +518,8 @@ static void add_fix_buttons_matching_request_text(const struct draft_problem_con
 void add_fix_buttons_for_change_request(const struct draft_problem_context *p,
                                         const struct draft_change_request *request, json_t *actions)
 {
-    const char *remedies = NULL;
-    for (size_t i = 0; i < COUNT_OF(remedies_by_reason); i++)
-        if (strcmp(request->code, remedies_by_reason[i][0]) == 0)
-            remedies = remedies_by_reason[i][1];
-    if (remedies != NULL) (void)draft_problem_add_fix_buttons(p, remedies, actions);
+    const struct court_reason *reason = find_court_reason(request);
+    if (reason != NULL) (void)draft_problem_add_fix_buttons(p, reason->remedies, actions);
     else add_fix_buttons_matching_request_text(p, request, actions);
     append_action_json(actions, &(struct ui_action_button){.key = "mended",
                                                            .extra_body_fields = json_pack(

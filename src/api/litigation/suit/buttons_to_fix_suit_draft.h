@@ -13,8 +13,9 @@
  * notice:KIND: write a letter: call (acceleration), demand or guarantor
  * settings:FORM: open a form of the settings
  * view:NAME: open a tab of the suit's page
+ * exchange: open the evidence, to replace a file
  * scans: open the scans whose recognised text awaits confirmation
- * again, reseal: send the document to the court again; reseal stamps it first
+ * reseal: stamp the document, and send it to the court again
  * end:WAY: decide not to sue in this system: bankrupt, arbitration, lawyer or other
  * resume: revoke that decision
  * draft: draft the suit again
@@ -58,10 +59,16 @@ void draft_problem_add_books_button(const char *problem_key, json_t *actions);
 /* Appends the action 放弃起诉 (abandon the suit). */
 void draft_problem_add_abandon_suit_button(bool is_primary_button, json_t *actions);
 
-/* Returns the success message for a staff action: resending a document ("again"), restamping it
- * ("reseal"), or deciding not to sue ("end:…"). Returns NULL for any other keyword. */
+/* Returns the success message for a staff action: restamping a document ("reseal"), or
+ * deciding not to sue ("end:…"). Returns NULL for any other keyword. */
 const char *success_message_of_resend_or_not_sue(struct bytes keyword);
 
+/* Whether a promise to stamp the documents anew can answer the request. */
+bool    change_request_takes_reseal(const struct draft_change_request *request);
+/* Returns, as a new array, the edits that can answer the request. Only a change of the evidence
+ * answers a request for a scan. */
+json_t *change_request_filter_edits(const struct draft_change_request *request,
+                                    const json_t                      *edits);
 /* Guesses which of the staff's edits to a suit answer a reviewer's or court's request for changes.
  * It prefers edits not yet linked to another request, then edits that share a keyword with
  * `request_text`. Returns a new JSON array. */

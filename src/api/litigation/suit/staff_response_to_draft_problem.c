@@ -60,11 +60,15 @@ static enum gz_err attach_draft_edits_to_staff_response(
     const struct next_steps_panel_state *n, const struct draft_problem_response_request *a,
     const struct draft_change_request *request)
 {
-    json_t *amended = n->view->problems.changes.text_changes;
-    if (amended == NULL)
+    const json_t *edits = n->view->problems.changes.text_changes;
+    if (edits == NULL)
         return refuse(
             &a->call->why, GZ_CONFLICT,
             "本版本之后尚无新的修改（还款等新增记录不计）：请先修改，或点击“不修改，说明理由”");
+    DEFER(json_unref) json_t *amended = change_request_filter_edits(request, edits);
+    if (json_array_size(amended) == 0)
+        return refuse(&a->call->why, GZ_CONFLICT,
+                      "本项须提交新文件：请先替换或补充证据，或点击“不修改，说明理由”");
     DEFER(json_unref) json_t *left =
         edits_not_answering_any_request(&n->open_items, &n->view->row, amended);
     return json_put(a->answer, "changes",
@@ -78,7 +82,7 @@ static enum gz_err build_response_to_change_request(const struct next_steps_pane
     json_object_set_new(a->answer, "words", json_string(request->title));
     if (strcmp(a->action_name, "explain") == 0)
         return copy_reason_into_staff_response(a, CHANGE_REQUEST_REASON_MAX);
-    if (strcmp(a->action_name, "again") == 0 && request->from == REQUESTED_BY_COURT)
+    if (strcmp(a->action_name, "again") == 0 && change_request_takes_reseal(request))
         return store_choice_to_resend_or_not_sue(a);
     if (strcmp(a->action_name, "mended") != 0)
         return refuse(&a->call->why, GZ_MALFORMED, "本项不支持该答复方式：请刷新页面");

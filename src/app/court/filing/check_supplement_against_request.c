@@ -4,6 +4,7 @@
 
 #include "app/court/filing_json_helpers.h"
 #include "app/court/filing/filing_review_checklist.h"
+#include "app/verify/report_fixing.h"
 #include "base/date.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -62,26 +63,41 @@ static void check_supplied_documents(const struct supplement_comparison_input *i
             mark_defect_fixed_if_file_is_new(in, *paper, is_new_file(in, paper->sm3), f);
 }
 
-/* Checks whether the supplement replaces an item of evidence, which it does by reusing that item's
- * number. If the court had objected to a failed verification, the file need not be new: a new
- * certificate is enough, or a file submitted earlier under another number. */
+/* The plaintiff's program makes some exhibits anew for each draft, such as the table of interest.
+ * Their new bytes do not show that anybody has dealt with the request. */
+static bool is_generated_exhibit(const struct supplement_comparison_input *in,
+                                 const struct filed_evidence_item         *item)
+{
+    return item->records != NULL ||
+           recording_delay_from_json(evidence_result_of(in->results, item->number).recording_delay)
+               .is_made;
+}
+
+/* Checks whether the supplement replaces an item of evidence, which it does by giving a new file
+ * that item's number. Other changes may meet the request too, but only a person can tell. A failed
+ * verification may be mended by another certificate, or by a file that had another number. */
 static void check_replaced_evidence(const struct supplement_comparison_input *in,
                                     bool failed_verification, struct defect_fix_check_result *check)
 {
+    bool has_new_number = false, is_regenerated = false, is_rearranged = false;
     POOL_EACH(item, in->supplement->evidence) {
         const struct filed_evidence_item *old =
             filing_content_evidence_item(in->suit_before, item->number);
         const struct filed_document file = {.name = item->name, .sm3 = item->sm3};
         const bool                  is_new = is_new_file(in, item->sm3);
-        const bool is_other = old != NULL && (strcmp(old->sm3, item->sm3) != 0 ||
-                                              strcmp(old->certificate, item->certificate) != 0);
-        if (old == NULL && is_new)
-            improve_defect_check_result(check, SUPPLEMENT_UNCHECKED,
-                                        "所提交证据使用了新序号，是否为要求补正的证据，需人工审查");
-        else
-            mark_defect_fixed_if_file_is_new(
-                in, file, old != NULL && (failed_verification ? is_other : is_new), check);
+        if (is_new && is_generated_exhibit(in, item)) is_regenerated = true;
+        else if (is_new && old == NULL) has_new_number = true;
+        else mark_defect_fixed_if_file_is_new(in, file, is_new, check);
+        is_rearranged |=
+            failed_verification && !is_new && old != NULL &&
+            (strcmp(old->sm3, item->sm3) != 0 || strcmp(old->certificate, item->certificate) != 0);
     }
+    const char *doubt = has_new_number ? "所提交证据使用了新序号，是否为要求补正的证据，需人工审查"
+                        : is_regenerated
+                            ? "新文件均系原告系统重新生成的材料，其他证据的文件未更换，需人工审查"
+                        : is_rearranged ? "没有新文件，仅更换了存证证书或序号，需人工审查"
+                                        : NULL;
+    if (doubt != NULL) improve_defect_check_result(check, SUPPLEMENT_UNCHECKED, doubt);
 }
 
 /* When the court has asked for evidence that passes verification, the request is not met while any

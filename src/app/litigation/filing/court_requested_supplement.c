@@ -141,27 +141,46 @@ static bool is_new_value(const json_t *before, const json_t *now)
            texts_compare_leniently(bytes_str(old), text) != TEXTS_SAME;
 }
 
-static enum supplement_answer_status classify_answer_to_request(
-    const struct supplement_build_input *a, const json_t *request)
+/* How many files a request asks for, and how many of these the court already has. */
+struct requested_files {
+    size_t n, repeated_n;
+};
+
+static struct requested_files count_requested_files(const struct supplement_build_input *a,
+                                                    const json_t                        *request)
 {
-    const char *pointer = json_string_at_path(request, "pointer");
-    bool        is_asked = false;
+    struct requested_files files = {0};
     for (size_t k = 0; k < COUNT_OF(file_members); k++) {
         const json_t *whole = json_object_get(a->approved_filing, file_members[k]);
         for (size_t i = 0; i < json_array_size(whole); i++) {
             if (!request_asks_for_file(a, request, file_members[k], i)) continue;
-            if (list_has_file_digest(json_object_get(a->submitted, file_members[k]),
-                                     json_array_get(whole, i)))
-                return ANSWER_SAME;
-            is_asked = true;
+            files.n++;
+            files.repeated_n += list_has_file_digest(json_object_get(a->submitted, file_members[k]),
+                                                     json_array_get(whole, i));
         }
     }
-    if (is_asked) return ANSWER_NEW;
+    return files;
+}
+
+static enum supplement_answer_status classify_answer_to_request(
+    const struct supplement_build_input *a, const json_t *request)
+{
+    const char                  *pointer = json_string_at_path(request, "pointer");
+    const struct requested_files files = count_requested_files(a, request);
+    if (files.n > 0) return files.repeated_n > 0 ? ANSWER_SAME : ANSWER_NEW;
     if (pointer[0] != '/') return ANSWER_UNKNOWN;
     const json_t *now = json_path_get(a->approved_filing, pointer + 1);
     const bool    is_file = strncmp(pointer, "/documents", strlen("/documents")) == 0;
     return is_file || !is_new_value(json_path_get(a->submitted, pointer + 1), now) ? ANSWER_NONE
                                                                                    : ANSWER_NEW;
+}
+
+bool supplement_repeats_documents(const struct supplement_build_input *a, size_t request_index)
+{
+    const json_t *request = json_array_get(a->status->supplement.reasons, request_index);
+    const struct requested_files files = count_requested_files(a, request);
+    return strcmp(json_string_at_path(request, "pointer"), "/documents") == 0 && files.n > 0 &&
+           files.repeated_n == files.n;
 }
 
 json_t *describe_how_supplement_meets_requests(const struct supplement_build_input *a)

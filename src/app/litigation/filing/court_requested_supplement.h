@@ -18,6 +18,8 @@ struct supplement_build_input {
 /* Returns the supplement's JSON fields, except "reference" and "kind". The result is a new
  * reference, or NULL if memory runs out. */
 json_t *supplement_build_fields_json(const struct supplement_build_input *a);
+/* Whether the court's request at this index asks for documents, all of which it already has. */
+bool    supplement_repeats_documents(const struct supplement_build_input *a, size_t request_index);
 /* Returns a new JSON array that tells staff, for each of the court's requests, whether the
  * supplement answers it with new material, unchanged material or nothing. Returns NULL if memory
  * runs out. */

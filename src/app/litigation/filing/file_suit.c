@@ -158,15 +158,36 @@ static enum gz_err read_court_filing_rules(struct db *db, json_t **out)
     return GZ_OK;
 }
 
+/* A paper with the same text keeps its seal, so a promise to seal it or a change elsewhere may
+ * still send the file that the court has rejected. Staff must then say why there is no other. */
+static enum gz_err check_requested_documents_are_new(const struct supplement_build_input *asked,
+                                                     const struct draft_change_requests  *d,
+                                                     struct buf                          *why)
+{
+    size_t index = 0;
+    POOL_EACH(request, d->items) {
+        if (request->from != REQUESTED_BY_COURT) continue;
+        const bool claims_change = request->answer.is_given && request->answer.why == NULL;
+        if (supplement_repeats_documents(asked, index++) && claims_change)
+            return refusef(why, GZ_CONFLICT,
+                           "“%s”所要求的文件与上次提交的相同：请重新盖章并上传；"
+                           "没有新文件的，请修改答复，说明理由",
+                           request->title);
+    }
+    return GZ_OK;
+}
+
 /* Adds the bank's answers to the court's requests as the supplement's field "replies". The cover
  * letter (补正说明) has them too. */
-static enum gz_err add_bank_replies_to_supplement(struct existing_filings *existing,
-                                                  json_t                  *supplement)
+static enum gz_err add_bank_replies_to_supplement(struct existing_filings             *existing,
+                                                  const struct supplement_build_input *asked,
+                                                  json_t *supplement, struct buf *why)
 {
     DEFER(change_requests_fini) struct draft_change_requests d = {0};
     TRY(change_requests_read_with_answers(existing->l, existing->suit.row->matter_id,
                                           &existing->suit, &d));
     if (json_array_size(d.replies) == 0 || d.replies_differ_from_draft) return GZ_OK;
+    TRY(check_requested_documents_are_new(asked, &d, why));
     return json_put(supplement, "replies", change_requests_court_replies_json(&d));
 }
 
@@ -181,7 +202,7 @@ static enum gz_err build_supplement_package(struct existing_filings *existing, c
                                                  existing->merged_json, p->filing};
     DEFER(json_unref) json_t           *added = supplement_build_fields_json(&asked);
     if (json_object_size(added) == 0) return refuse(why, GZ_CONFLICT, nothing_new);
-    TRY(add_bank_replies_to_supplement(existing, added));
+    TRY(add_bank_replies_to_supplement(existing, &asked, added, why));
     json_t *line =
         json_pack("{s:s, s:s, s:O, s:s}", "reference", f->reference, "kind", "supplement", "court",
                   json_object_get(p->filing, "court"), "about", s->reference);

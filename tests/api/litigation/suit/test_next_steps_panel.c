@@ -63,9 +63,25 @@ static void a_demand_is_explained_and_the_answer_taken_back(void **state)
     assert_page(x, "now/demands/0/answer/why", NULL);
 }
 
+static void a_demand_for_a_file_is_not_answered_by_a_click(void **state)
+{
+    struct sued *x = *state;
+    file_suit(x, "{}");
+    court_sets(x, "{'state':'supplement_due','supplement':{'due_by':'2025-03-30',"
+                  "'reasons':[{'code':'evidence_unreadable','detail':'借据模糊'}]}}");
+    publish_all(x);
+    assert_page(x, "now/demands/0/acts/0/name", "在“证据”中替换文件");
+    assert_int_equal(send_answer(x, "{'act':'again','demand':'" KEY "','way':'again'}"),
+                     GZ_MALFORMED);
+    assert_int_equal(send_answer(x, "{'act':'again','demand':'" KEY "','way':'reseal'}"),
+                     GZ_MALFORMED);
+    assert_page(x, "now/title", "法院要求补正 1 项");
+}
+
 int main(int argc, char **argv)
 {
-    const struct CMUnitTest tests[] = {SUED_TEST(a_demand_is_explained_and_the_answer_taken_back)};
+    const struct CMUnitTest tests[] = {SUED_TEST(a_demand_is_explained_and_the_answer_taken_back),
+                                       SUED_TEST(a_demand_for_a_file_is_not_answered_by_a_click)};
     assert(argc > 1);
     if (!sued_prepare(argv)) return 1;
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);

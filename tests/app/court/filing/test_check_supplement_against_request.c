@@ -10,6 +10,7 @@ static const char policy[] =
     "{'reasons':[{'code':'identity_unclear','slot':'identity','pointer':'/documents'},"
     "{'code':'defendant_unclear','pointer':'/participants'},"
     "{'code':'jurisdiction_unclear','pointer':'/elements/jurisdiction_clause'},"
+    "{'code':'evidence_unreadable','pointer':'/evidence'},"
     "{'code':'evidence_differs','pointer':'/evidence'},{'code':'other','pointer':'/documents'}]}";
 static const char suit[] =
     "{'participants':[{'role':'plaintiff','name':'甲','phone':'1'},"
@@ -124,6 +125,22 @@ static void evidence_has_to_verify(void **)
                   "未提交 证据 4 当前为“未附证书”");
 }
 
+static void a_regenerated_exhibit_is_no_new_file(void **)
+{
+    static const char table[] = "{'evidence':[{'number':4,'sm3':'new','records':['r']}]}",
+                      doubt[] = "无法核对 新文件均系原告系统重新生成的材料，"
+                                "其他证据的文件未更换，需人工审查";
+    NEVER_SAYS("已提交", assert_answer("evidence_unreadable", table, "matches", doubt));
+    NEVER_SAYS("已提交", assert_answer("evidence_differs", table, "matches", doubt));
+    NEVER_SAYS("已提交",
+               assert_answer("evidence_differs",
+                             "{'evidence':[{'number':4,'sm3':'old','certificate':'d'}]}", "matches",
+                             "无法核对 没有新文件，仅更换了存证证书或序号，需人工审查"));
+    assert_answer("evidence_unreadable",
+                  "{'evidence':[{'number':4,'sm3':'new'},{'number':5,'sm3':'made','records':[]}]}",
+                  "matches", "已提交 ");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -132,6 +149,7 @@ int main(void)
         cmocka_unit_test(a_new_address_for_service_answers_the_request),
         cmocka_unit_test(a_reply_stands_beside_its_reason_and_supplies_nothing),
         cmocka_unit_test(evidence_has_to_verify),
+        cmocka_unit_test(a_regenerated_exhibit_is_no_new_file),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }
