@@ -349,6 +349,7 @@ const struct route route_table[] = {
     {DESK, "POST " A_CASE "/defendants/{place}:allow", ACT_AGENT_ALLOW, ASKS_ROLE_WORDS},
     {DESK, "POST " A_CASE "/defendants/{place}", ACT_PARTY_WRITE, ASKS_ROLE_WORDS},
     {DESK, "GET " A_CASE "/pretrial", ACT_DESK_READ, ASKS_ROLE},
+    {DESK, "GET /api/applications", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "GET /api/pretrial", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "GET /api/pretrial/choices", ACT_DESK_READ, ASKS_ROLE},
     {DESK, "POST /api/pretrial/doubts", ACT_DESK_READ, ASKS_ROLE},

@@ -132,6 +132,8 @@ def by_themselves(w):
     enforcement = w.ask("S4", "enforcement", amount="530978.61")
     check("and so does the enforcement", w.wait_for_status(enforcement, "accepted")
           and w.told("S4", "enforcement_ended")[0]["result"] == "paid", w.status("S4"))
+    check("which has a number of its own",
+          "鲁9902执" in w.entries("S4", "enforcement")[-1].get("text", ""), w.status("S4"))
     frozen = w.told("S2", "preserved", 2)
     check("each thing is frozen once, though told twice",
           [(e["thing"], e["result"]) for e in frozen] == [("1", "deposit"), ("2", "other")]

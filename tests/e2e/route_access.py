@@ -96,7 +96,7 @@ LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /ap
 # Lists that are empty for everybody here, and what a filer hands in anew.
 WITHOUT_THING = {"GET /api/cases", "GET /api/judgments", "GET /api/forwards", "GET /api/imports",
                  "POST /api/delivered-papers",
-                 "GET /api/pretrial", "GET /api/pretrial/choices",
+                 "GET /api/pretrial", "GET /api/pretrial/choices", "GET /api/applications",
                  "GET /api/downloads/{id}", "POST /api/downloads/{id}/imported",
                  *(route.name for route in ROUTES if route.path.startswith("/api/accounts")),
                  # web/test_court_day.py checks whose suits these show.

@@ -145,6 +145,14 @@ static enum gz_err get_cases_before_hearing(void *ctx, struct page_call *call, j
     return case_list_before_hearing(&d, answer);
 }
 
+static enum gz_err get_cases_with_applications(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct court_staff_api_context *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_staff_context d = staff_context_for_request(s, db, call);
+    return case_list_with_applications(&d, answer);
+}
+
 static enum gz_err get_judges(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct court_staff_api_context *s = ctx;
@@ -238,6 +246,7 @@ static enum gz_err post_upload_notice(void *ctx, struct page_call *call, json_t 
 }
 
 const struct page_route sitting_page_routes[] = {
+    {"GET /api/applications", get_cases_with_applications},
     {"GET /api/pretrial", get_cases_before_hearing},
     {"GET /api/cases/{organisation}/{reference}/pretrial", get_pretrial_case},
     {"GET /api/pretrial/choices", get_judges},

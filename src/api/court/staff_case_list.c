@@ -11,8 +11,8 @@
 #include "host/json_type_conversions.h"
 
 /* The groups of the court staff's case lists. The first five sort cases by their next step. They
- * are followed by the cases before their hearing, and by one group for each stage of a joint
- * hearing of many similar cases. */
+ * are followed by the cases before their hearing, by those with an application for enforcement to
+ * register, and by one group for each stage of a joint hearing of many similar cases. */
 enum case_list_group {
     CASES_TO_DECIDE,
     CASES_HEARING,
@@ -20,14 +20,15 @@ enum case_list_group {
     CASES_DIFFERING,
     CASES_EARLY_SERVICE,
     CASES_PRETRIAL,
+    CASES_APPLICATIONS,
     CASES_JOINT_HEARING_FIRST,
     CASE_GROUPS = CASES_JOINT_HEARING_FIRST + HEARING_STAGE_DONE
 };
 
 static const char *case_group_name(enum case_list_group group)
 {
-    static const char *const names[] = {"decide",    "hearing",       "others",
-                                        "differing", "early_service", "pretrial"};
+    static const char *const names[] = {"decide",        "hearing",  "others",      "differing",
+                                        "early_service", "pretrial", "applications"};
     return group < CASES_JOINT_HEARING_FIRST
                ? names[group]
                : hearing_stage_name(group - CASES_JOINT_HEARING_FIRST);
@@ -138,6 +139,8 @@ enum gz_err case_list_by_next_step(const struct court_staff_context *d, size_t g
                   (json_int_t)g.rows[CASES_JOINT_HEARING_FIRST + HEARING_STAGE_HEARD].total);
     TRY(json_put(answer, "to_import", json_integer(g.import_tasks_n)));
     TRY(json_put(answer, "to_prepare", json_integer((json_int_t)g.rows[CASES_PRETRIAL].total)));
+    TRY(json_put(answer, "to_register",
+                 json_integer((json_int_t)g.rows[CASES_APPLICATIONS].total)));
     for (enum case_list_group group = 0; group < CASES_PRETRIAL; group++)
         TRY(json_put(answer, case_group_name(group), top_n_rows_json(&g.rows[group])));
     *out = json_incref(answer);
@@ -149,6 +152,13 @@ enum gz_err case_list_before_hearing(const struct court_staff_context *d, json_t
     DEFER(case_list_builder_fini) struct case_list_builder g = {.lister.desk = *d};
     TRY(sort_cases_into_groups(&g, 1, CASE_LIST_STAGE_MAX));
     return json_assign_or_fail_if_null(out, top_n_rows_json(&g.rows[CASES_PRETRIAL]));
+}
+
+enum gz_err case_list_with_applications(const struct court_staff_context *d, json_t **out)
+{
+    DEFER(case_list_builder_fini) struct case_list_builder g = {.lister.desk = *d};
+    TRY(sort_cases_into_groups(&g, 1, APPLICATIONS_LISTED_MAX));
+    return json_assign_or_fail_if_null(out, top_n_rows_json(&g.rows[CASES_APPLICATIONS]));
 }
 
 enum gz_err case_list_by_hearing_stage(const struct court_staff_context *d, json_t **out)

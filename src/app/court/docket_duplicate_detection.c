@@ -2,6 +2,7 @@
 
 #include "host/json_ref.h"
 #include "litigation/case/appeal_status.h"
+#include "litigation/case/enforcement_number.h"
 
 /* The kinds of docket entries, such as a hearing date, for which a new entry supersedes the
  * previous one, whatever its date. An entry on a domicile supersedes only that of the same
@@ -32,10 +33,12 @@ static bool is_same_publication(const struct docket_entry *e, const struct docke
 }
 
 /* Returns whether the docket entry `e` only repeats information that the entry `old` already has. A
- * result or period that `old` lacks counts as new, but a courtroom or judge that it lacks does
- * not. */
+ * result, period or enforcement's number that `old` lacks counts as new, but a courtroom or judge
+ * that it lacks does not. */
 static bool entry_adds_nothing_new(const struct docket_entry *e, const struct docket_entry *old)
 {
+    const struct bytes number = enforcement_number_of_entry(e);
+    if (number.n > 0 && !bytes_eq(number, enforcement_number_of_entry(old))) return false;
     if (old->is_contradicted && e->has_result_reason) return false;
     return (e->result_name[0] == 0 || strcmp(e->result_name, old->result_name) == 0 ||
             (e->code == DOCKET_APPEAL_DECISION && e->result == old->result)) &&

@@ -9,6 +9,7 @@
 #include "docket_sample.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "litigation/case/enforcement_number.h"
 #include "litigation/remand_for_retrial.h"
 #include "never_says.h"
 
@@ -323,6 +324,30 @@ static void a_told_step_is_a_double_only_where_it_says_nothing_new(void **state)
                                 "enforcement", AT("11-02"), "{}"));
 }
 
+static void the_number_of_an_enforcement_is_news(void **)
+{
+#define NUMBER "（2026）鲁9902执3856号"
+    DEFER(sample_fini) struct sample bare =
+        sample_in("accepted", JUDGED STEP("05-09", "enforcement", HERE));
+    DEFER(sample_fini) struct sample numbered = sample_in(
+        "accepted", JUDGED STEP("05-09", "enforcement", HERE)
+                        STEP("05-11", "enforcement", ",'text':'" NUMBER "'")
+                            STEP("08-03", "enforcement_ended", "")
+                                STEP("09-03", "enforcement", ",'text':'（2026）鲁9902执保7号'"));
+    struct docket_entry_draft told = {
+        .by = BY_CASE_SYSTEM, .code = "enforcement", .at = time_at(AT("05-11"))};
+    assert_non_null(docket_find_duplicate_manual_entry(&bare.course.docket, &told));
+    told.text = NUMBER;
+    assert_null(docket_find_duplicate_manual_entry(&bare.course.docket, &told));
+    const struct docket       *d = &numbered.course.docket;
+    const struct docket_entry *last = &d->entries[d->n - 1];
+    assert_true(bytes_eq(enforcement_number_of_entry(last - 2), BYTES_LIT(NUMBER)));
+    assert_int_equal(enforcement_number_of_entry(last).n, 0);
+    assert_false(enforcement_number_follows_start(d, last - 3));
+    assert_true(enforcement_number_follows_start(d, last - 2));
+    assert_false(enforcement_number_follows_start(d, last));
+}
+
 /* refusal: how it begins; "": it is taken. */
 static void assert_typed(const char *code, const char *typed, const char *refusal)
 {
@@ -407,6 +432,7 @@ int main(void)
         cmocka_unit_test(the_judge_is_told_of_a_missed_day),
         cmocka_unit_test(a_service_that_overtook_its_judgment_is_not_entered_again),
         cmocka_unit_test(a_told_step_is_a_double_only_where_it_says_nothing_new),
+        cmocka_unit_test(the_number_of_an_enforcement_is_news),
         cmocka_unit_test(what_is_typed_is_refused_by_its_name),
         cmocka_unit_test(an_amendment_shifts_nobody)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;

@@ -25,6 +25,7 @@ export const routes: RouteRecordRaw[] = [
   { path: '/me', component: () => import('../bank/MyAccount.vue') },
   { path: '/cases', component: () => import('./cases/ActiveCaseList.vue') },
   { path: '/cases/imports', component: () => import('./case-system/CasesToImport.vue') },
+  { path: '/cases/applications', component: () => import('./cases/ApplicationList.vue') },
   { path: '/cases/pretrial', component: () => import('./pretrial/PretrialCaseList.vue') },
   { path: '/cases/preparing', component: () => import('./pretrial/PretrialPage.vue') },
   { path: '/cases/judgments', component: () => import('./judgments/CasesAwaitingJudgment.vue') },

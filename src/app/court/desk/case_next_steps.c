@@ -76,10 +76,12 @@ static enum gz_err add_task_for_pending_follow_up(void *ctx, const struct filing
         }
         DEFER(json_unref) json_t *late =
             late_filing_warning_json(&r->suit->status.progress, f, NULL);
-        const bool  is_clerks = suit_request_is_appeal_or_enforcement(f) && late == NULL;
+        const bool is_clerks = suit_request_is_appeal_or_enforcement(f) && late == NULL;
+        const enum next_step_kind clerks =
+            strcmp(f->kind, "enforcement") == 0 ? NEXT_APPLICATION : NEXT_CLERK;
         const char *how = is_clerks ? "待登记" : late != NULL ? "期限存疑，待裁定" : "待裁定";
         next_steps_add(
-            r->steps, is_clerks ? NEXT_CLERK : NEXT_JUDGE,
+            r->steps, is_clerks ? clerks : NEXT_JUDGE,
             kinds[i].days == 0 ? NO_DAY : period_end_moved_to_working_day(came, kinds[i].days).date,
             "%s，%s", kinds[i].label, how);
     }
@@ -353,9 +355,10 @@ void next_steps_fini(struct next_steps *s)
 json_t *next_step_json(const struct next_step *s)
 {
     static const char *const groups[] = {
-        [NEXT_JUDGE] = "decide",    [NEXT_CORRECTION] = "differing",
-        [NEXT_CLERK] = "decide",    [NEXT_EARLY_SERVICE] = "early_service",
-        [NEXT_HEARING] = "hearing", [NEXT_WAITING] = "others"};
+        [NEXT_JUDGE] = "decide",      [NEXT_CORRECTION] = "differing",
+        [NEXT_CLERK] = "decide",      [NEXT_EARLY_SERVICE] = "early_service",
+        [NEXT_HEARING] = "hearing",   [NEXT_WAITING] = "others",
+        [NEXT_APPLICATION] = "decide"};
     return JSON_OBJECT_OF(
         PUT("group", groups[s->kind]),
         PUT_IF(s->kind < NEXT_HEARING, "whose", s->kind >= NEXT_CLERK ? "clerk" : "judge"),

@@ -6,6 +6,7 @@ enum next_step_kind {
     NEXT_JUDGE,         /* the judge has to decide */
     NEXT_CORRECTION,    /* the judge has to correct an operative part that its paper contradicts */
     NEXT_CLERK,         /* the clerk has to act */
+    NEXT_APPLICATION,   /* the clerk has to register an application for enforcement */
     NEXT_EARLY_SERVICE, /* the clerk has to correct a service by publication */
     NEXT_HEARING,
     NEXT_WAITING, /* the court is waiting for a party or another outside body */

@@ -408,6 +408,16 @@ static enum gz_err write_task_row_before_hearing(const struct decoded_suit *c, j
     return case_task_serialise_for_cache(case_summary, row, out);
 }
 
+static enum gz_err write_task_row_for_applications(const struct next_steps *steps,
+                                                   json_t *case_summary, struct buf *out)
+{
+    bool has_any = false;
+    POOL_EACH(step, *steps) has_any |= step->kind == NEXT_APPLICATION;
+    if (!has_any) return GZ_OK;
+    DEFER(json_unref) json_t *row = JSON_OBJECT_OF(PUT("group", "applications"));
+    return case_task_serialise_for_cache(case_summary, row, out);
+}
+
 static enum gz_err write_case_task_list_rows(const struct decoded_suit *c, struct buf *out,
                                              int64_t *last_valid_day)
 {
@@ -421,6 +431,7 @@ static enum gz_err write_case_task_list_rows(const struct decoded_suit *c, struc
     }
     *last_valid_day = next_steps_last_valid_day(c, &steps);
     TRY(write_task_row_before_hearing(c, head, out));
+    TRY(write_task_row_for_applications(&steps, head, out));
     return write_task_row_for_joint_hearing(c, head, out);
 }
 

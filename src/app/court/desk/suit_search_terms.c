@@ -57,18 +57,20 @@ static enum gz_err add_complaint_field_search_terms(const json_t *owner, struct 
     return GZ_OK;
 }
 
-/* Adds the numbers of the case's appeals, and those that retrials have replaced. Few suits have
- * any, so the docket is decoded only if its text may hold one. */
+/* Adds the numbers of the case's appeals and enforcements, and those that retrials have replaced.
+ * Many suits have none, so the docket is decoded only if its text may hold one. */
 static enum gz_err add_other_case_numbers(const struct filing_row *f, const json_t *status,
                                           struct buf *out)
 {
     DEFER(docket_fini) struct docket d = {0};
-    if (!words_any_in(buf_bytes(&f->status), WORDS("former_number", "\"appeal_"))) return GZ_OK;
+    if (!words_any_in(buf_bytes(&f->status),
+                      WORDS("former_number", "\"appeal_", "\"enforcement\"")))
+        return GZ_OK;
     TRY(docket_decode(status, &d));
     DOCKET_EACH(e, &d) {
         TRY(add_search_term(SEARCH_NAME, e->former_number, out));
         TRY(add_search_term(SEARCH_NAME, e->case_number, out));
-        if (e->code != DOCKET_APPEAL_ACCEPTED) continue;
+        if (e->code != DOCKET_APPEAL_ACCEPTED && !docket_entry_starts_enforcement(e)) continue;
         const struct bytes number = case_number_find(bytes_str(e->text));
         char               text[CASE_NUMBER_SIZE] = "";
         memcpy(text, number.p, number.n);

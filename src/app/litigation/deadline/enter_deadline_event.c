@@ -262,7 +262,7 @@ static enum gz_err check_event_is_not_duplicate(const struct deadline_action_req
 {
     POOL_EACH(known, history->enforcement_steps)
         if (loan_events_are_equal(known, event) &&
-            (old == NULL || strcmp(known->record, old->record) != 0))
+            (old == NULL || known->record == NULL || strcmp(known->record, old->record) != 0))
             return refuse(x->why, GZ_CONFLICT, "该记录已存在，无需重复登记");
     /* The same event may be entered again in order to add the case number. */
     if (json_object_get(x->entry, "case_no") != NULL) return GZ_OK;

@@ -8,6 +8,7 @@
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/case/enforcement_number.h"
 #include "litigation/loan/loan_record_fields.h"
 #include "litigation/remand_for_retrial.h"
 #include "litigation/suit_field_schema.h"
@@ -42,7 +43,7 @@ static bool is_hearing_rescheduled(const struct docket *d, const struct docket_e
 static bool is_step_visible_to_defendant(const struct inputs_for_updates_shown_to_defendant *f,
                                          const struct docket_entry                          *e)
 {
-    if (e->is_interlocutory) return false;
+    if (e->is_interlocutory || enforcement_number_follows_start(f->docket, e)) return false;
     if (e->code == DOCKET_DECISION && e->is_from_bank && e->occurs_on.year == 0) return false;
     if (e->code == DOCKET_HEARING) return !is_hearing_rescheduled(f->docket, e);
     if (docket_entry_has_code(e, DOCKET_BIT(DECISION_SERVED) | DOCKET_BIT(FINAL_SERVED) |

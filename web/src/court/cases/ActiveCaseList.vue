@@ -84,6 +84,7 @@ const COLUMNS: ExportColumn<Awaited<ReturnType<typeof fetchRowsForExport>>[numbe
     <CaseListTabs
       :to-prepare="data.to_prepare"
       :to-judge="data.to_judge"
+      :to-register="data.to_register"
       :to-import="data.to_import"
     />
     <table v-if="groups.length" class="panel grid">

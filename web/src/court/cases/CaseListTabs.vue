@@ -6,7 +6,7 @@ import { PRETRIAL_LIST } from '../pretrial/pretrial-cases'
 /**
  * The tabs above the case lists. A tab without its count shows no number.
  */
-defineProps<{ toPrepare?: number; toJudge?: number; toImport?: number }>()
+defineProps<{ toPrepare?: number; toJudge?: number; toRegister?: number; toImport?: number }>()
 </script>
 
 <template>
@@ -17,6 +17,9 @@ defineProps<{ toPrepare?: number; toJudge?: number; toImport?: number }>()
     >
     <RouterLink to="/cases/judgments"
       >待判决 <span class="num">{{ toJudge }}</span></RouterLink
+    >
+    <RouterLink to="/cases/applications"
+      >执行申请 <span class="num">{{ toRegister }}</span></RouterLink
     >
     <RouterLink v-if="hasPermission('desk.pass')" :to="IMPORTS_PAGE_PATH"
       >导入办案系统 <span class="num">{{ toImport }}</span></RouterLink

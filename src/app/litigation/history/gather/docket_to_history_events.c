@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/case/enforcement_number.h"
 #include "litigation/case/service.h"
 #include "litigation/case/settlement_request_replies.h"
 #include "litigation/case_decisions.h"
@@ -176,6 +177,18 @@ static void stop_for_early_service(const struct docket *d, struct loan_history *
                                      "公告期满才视为送达，此后才起算上诉期。请联系法院更正。"});
 }
 
+static void add_enforcement_numbers(const struct docket *d, const struct suit_in_history *suit,
+                                    struct loan_history *history)
+{
+    DOCKET_EACH(e, d) {
+        const struct loan_event step = {.kind = EVENT_ENFORCEMENT_NUMBERED,
+                                        .on = e->on,
+                                        .suit = bytes_str(suit->reference),
+                                        .code = enforcement_number_of_entry(e)};
+        if (step.code.n > 0) loan_event_list_add(&history->enforcement_steps, step);
+    }
+}
+
 static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, const char *court_name,
                                              struct loan_history *history)
 {
@@ -195,6 +208,7 @@ static enum gz_err add_filed_suit_to_history(struct suit_as_filed *on_file, cons
     }
     received_decision_add_from_docket(on_file, history, suit);
     TRY(court_operative_part_add_to_suit(on_file, history, suit));
+    add_enforcement_numbers(&on_file->status.progress.docket, suit, history);
     stop_for_early_service(&on_file->status.progress.docket, history, suit);
     return docket_events_add_for_suit(on_file, VIEWPOINT_OF_BANK, history);
 }

@@ -130,7 +130,8 @@ static const struct loan_event *measure_named_by(const struct loan_history     *
                                                  const struct received_payment *m)
 {
     POOL_EACH(e, h->enforcement_steps)
-        if (m->is_in_kind && strcmp(e->record, m->measure_record) == 0) return e;
+        if (m->is_in_kind && e->record != NULL && strcmp(e->record, m->measure_record) == 0)
+            return e;
     return NULL;
 }
 
