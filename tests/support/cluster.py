@@ -13,9 +13,10 @@ import urllib.error
 import urllib.request
 from pathlib import Path
 
-from support.consortium import SKIPPED, free_ports
-from support.waiting import until
+from support.consortium import PROGRAM, SKIPPED, Consortium, free_ports
+from support.waiting import is_listening, until
 
+import local_chain
 import members
 import processes
 
@@ -91,6 +92,39 @@ class Cluster:
             return (all(states) and {s["size"] for s in states} == {size}
                     and len({s["height"] for s in states}) == 1)
         return until(lambda: [r.status() for r in self.all], is_settled, seconds=timeout)
+
+
+class ChainConsortium(Consortium):
+    """The demonstration's bank and courts on four validators. As in the demonstration, the nodes
+    may live on a past day, while the engines keep the machine's time."""
+
+    def __init__(self):
+        need_engine()
+        super().__init__()
+        first = free_ports(members.PORTS)
+        self.ports = list(range(first, first + members.PORTS))
+        local_chain.move_demo(lambda *words: members.call(PROGRAM, *words), self.chain, self.ports)
+
+    def start_validators(self):
+        """The nodes come first, since an engine dials its node only every three seconds."""
+        places = {name: self.chain / "chain" / name for name in local_chain.DEMO_MEMBERS}
+        for name, place in places.items():
+            self.start_program(f"{name}-node", "node", place / "node.yaml")
+        until(lambda: all(map(is_listening, self.ports[:len(places)])))
+        for name, place in places.items():
+            with open(self.folder / f"{name}-engine.log", "ab") as log:
+                self.children[f"{name}-engine"] = subprocess.Popen(
+                    [members.ENGINE, "start", "--home", place / "engine"],
+                    stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        until(lambda: all(map(is_listening, self.ports)))
+
+    def start_all(self):
+        self.start_validators()
+        self.start("bank")
+        self.wait_ready()
+
+    def stop_all(self):
+        return [self.stop(name) for name in reversed(list(self.children))]
 
 
 class Newcomer(members.Member):
