@@ -1,6 +1,7 @@
-/* Makes a key, pushes a repayment, files a suit or verifies a callback. It ends at the first
- * failure. */
+/* Makes a key, pushes a repayment or whole loans, files a suit or verifies a callback. It ends at
+ * the first failure. */
 #include <err.h>
+#include <openssl/evp.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
@@ -74,6 +75,38 @@ static void push(const char *event_number)
     gzc_close(bank);
 }
 
+static json_t *read_as_base64(const char *path)
+{
+    size_t         size;
+    unsigned char *content = read_file(path, &size), *text = malloc((size + 2) / 3 * 4 + 1);
+    if (text == NULL) err(1, "%s", path);
+    EVP_EncodeBlock(text, content, (int)size);
+    json_t *encoded = json_string((const char *)text);
+    free(content);
+    free(text);
+    return encoded;
+}
+
+/* Each file lists the records of one loan. One placeholder stands for all originals. */
+static void push_loans(char **paths)
+{
+    struct gzc_client *bank = connect_to(setting("BANK_URL"));
+    json_t            *scan = read_as_base64("loans/scan.pdf");
+    for (; *paths != NULL; paths++) {
+        json_t *items = read_json(*paths);
+        for (size_t i = 0; i < json_array_size(items); i++) {
+            json_t *item = json_array_get(items, i), *originals = json_object_get(item, "files");
+            for (size_t k = 0; k < json_array_size(originals); k++)
+                json_object_set(json_array_get(originals, k), "content_base64", scan);
+            const struct gzc_answer *a = require(bank, gzc_push(bank, item));
+            puts(json_string_value(json_object_get(a->json, "id")));
+        }
+        json_decref(items);
+    }
+    json_decref(scan);
+    gzc_close(bank);
+}
+
 static void file_suit(const char *reference)
 {
     struct gzc_client *court = connect_to(setting("COURT_URL"));
@@ -133,10 +166,11 @@ int main(int argc, char **argv)
     else if (argc == 4 && strcmp(argv[1], "vkey") == 0)
         print_key(argv[3], gzc_public_line(argv[3], argv[2], vkey), vkey);
     else if (argc == 3 && strcmp(argv[1], "push") == 0) push(argv[2]);
+    else if (argc >= 3 && strcmp(argv[1], "loans") == 0) push_loans(argv + 2);
     else if (argc == 3 && strcmp(argv[1], "file") == 0) file_suit(argv[2]);
     else if (argc == 2 && strcmp(argv[1], "callback") == 0) check_callback();
     else
         errx(2, "keygen gm|intl NAME FILE | vkey NAME FILE | "
-                "push EVENT_NUMBER | file REFERENCE | callback");
+                "push EVENT_NUMBER | loans FILE... | file REFERENCE | callback");
     return 0;
 }

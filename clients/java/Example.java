@@ -14,10 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 
-/** Makes a key, pushes a repayment, files a suit or verifies a callback. */
+/** Makes a key, pushes a repayment or whole loans, files a suit or verifies a callback. */
 final class Example {
   static String setting(String name) {
     String value = getenv().getOrDefault(name, "");
@@ -49,6 +50,22 @@ final class Example {
     System.out.println(id);
   }
 
+  /** Each file lists the records of one loan. One placeholder stands for all originals. */
+  static void pushLoans(List<String> paths) throws Exception {
+    Client bank = connect(setting("BANK_URL"));
+    String scan = Base64.getEncoder().encodeToString(Files.readAllBytes(Path.of("loans/scan.pdf")));
+    for (String path : paths) {
+      for (var element : JsonParser.parseString(Files.readString(Path.of(path))).getAsJsonArray()) {
+        JsonObject item = element.getAsJsonObject();
+        if (item.has("files")) {
+          item.getAsJsonArray("files")
+              .forEach(original -> original.getAsJsonObject().addProperty("content_base64", scan));
+        }
+        System.out.println(bank.push(item).get("id").getAsString());
+      }
+    }
+  }
+
   static void fileSuit(String reference) throws Exception {
     JsonObject suit = read("suit.json");
     suit.addProperty("reference", reference);
@@ -77,13 +94,15 @@ final class Example {
       System.out.println(Keys.publicLine(Path.of(args[2]), args[1]));
     } else if (args.length == 2 && args[0].equals("push")) {
       push(args[1]);
+    } else if (args.length >= 2 && args[0].equals("loans")) {
+      pushLoans(List.of(args).subList(1, args.length));
     } else if (args.length == 2 && args[0].equals("file")) {
       fileSuit(args[1]);
     } else if (args.length == 1 && args[0].equals("callback")) {
       checkCallback();
     } else {
       System.err.println("Example keygen gm|intl NAME FILE | vkey NAME FILE"
-          + " | push EVENT_NUMBER | file REFERENCE | callback");
+          + " | push EVENT_NUMBER | loans FILE... | file REFERENCE | callback");
       System.exit(2);
     }
   }

@@ -1,5 +1,6 @@
 """example.py keygen gm|intl NAME FILE | vkey NAME FILE
-           | push EVENT_NUMBER | file REFERENCE | callback"""
+           | push EVENT_NUMBER | loans FILE... | file REFERENCE | callback"""
+import base64
 import json
 import sys
 from os import environ
@@ -36,6 +37,17 @@ def push(event_number: str) -> None:
     print(evidence_id)
 
 
+def push_loans(paths: list[str]) -> None:
+    """Each file lists the records of one loan. One placeholder stands for all originals."""
+    bank = connect(setting("BANK_URL"))
+    scan = base64.b64encode(Path("loans/scan.pdf").read_bytes()).decode()
+    for path in paths:
+        for item in json.loads(Path(path).read_bytes()):
+            for original in item.get("files", []):
+                original["content_base64"] = scan
+            print(bank.push(item)["id"])
+
+
 def file_suit(reference: str) -> None:
     court = connect(setting("COURT_URL"))
     suit = json.loads(Path("suit.json").read_bytes())
@@ -59,6 +71,8 @@ try:
             print(public_line(key_file, name))
         case ["push", number]:
             push(number)
+        case ["loans", *paths] if paths:
+            push_loans(paths)
         case ["file", number]:
             file_suit(number)
         case ["callback"]:

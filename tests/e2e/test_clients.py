@@ -18,6 +18,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
+from support.api_manuals import blocks, prepare_checkout, run_as_printed
 from support.bank.case_commands import run_with_stdin
 from support.callers import PASSWORD, TEMPLATES, NginxGateway, SignedPort
 from support.consortium import ROOT, Checks, free_ports
@@ -58,12 +59,13 @@ class FaultyProxy(Server):
 
     def __init__(self, port):
         super().__init__()
-        self.port, self.attempts = port, defaultdict(list)
+        self.port, self.attempts, self.is_faulty = port, defaultdict(list), True
 
     def answer(self, request, body):
-        attempts = self.attempts[body] if request.command == "POST" else []
+        is_spoilt = self.is_faulty and request.command == "POST"
+        attempts = self.attempts[body] if is_spoilt else []
         attempts.append(time.monotonic())
-        if request.command == "POST" and len(attempts) == 1:
+        if is_spoilt and len(attempts) == 1:
             return 429, {"Retry-After": "1"}, b""
         headers = dict(request.headers) | {"Host": f"127.0.0.1:{self.port}"}
         with closing(http.client.HTTPConnection("127.0.0.1", self.port)) as link:
@@ -173,7 +175,7 @@ class Readme:
     def __init__(self, world, language):
         text = (ROOT / "clients" / language / "README.md").read_text("utf-8")
         self.install, calls, self.callback = re.findall(r"```sh\n(.*?)```", text, re.S)
-        self.push, self.file = calls.splitlines()
+        self.push, self.loans, self.file = calls.splitlines()
         self.world, self.folder = world, world.chain.folder / language
         self.event, self.reference = re.findall(r"[A-Z]+-[A-Z]+-0001", calls)
         self.language, self.example = language, self.push.partition(" push ")[0]
@@ -209,6 +211,18 @@ def check_push(check, world, readme):
     done = readme.run(readme.push)
     check("a conflict is reported and not retried", is_refused(done, "409 conflict")
           and len(world.bank_line.attempts_of(readme.event)) == 2, done)
+
+
+def check_loans(check, world, readme):
+    """test_sample_loans.py sues what the manual's command pushes. A record that differs from the
+    client's would be a conflict."""
+    world.bank_line.is_faulty = False
+    done = readme.run(readme.loans)
+    world.bank_line.is_faulty = True
+    again = run_as_printed(world.chain, blocks("push.md", "sh")[-1]).stdout.splitlines()
+    check("it pushes the same three loans as the manual", done.returncode == 0 and again
+          and [(200, number) for number in done.stdout.split()]
+          == [(line["status"], line.get("id")) for line in map(json.loads, again)], (done, again))
 
 
 def check_filing(check, world, readme):
@@ -362,11 +376,12 @@ def main():
     check = Checks()
     with CourtPlatform() as chain:
         world = ClientSetup(chain)
+        prepare_checkout(chain)
         for language in sys.argv[1:] or ["c", "python", "java"]:
             readme = Readme(world, language)
             done = readme.run(readme.install)
             if check(f"{language}: the client installs", done.returncode == 0, done):
-                for step in (check_bad_answers, check_keys, check_push, check_filing,
+                for step in (check_bad_answers, check_keys, check_push, check_loans, check_filing,
                              check_callbacks):
                     step(check, world, readme)
                 if language == "c":
