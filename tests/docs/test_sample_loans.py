@@ -7,11 +7,12 @@ import json
 
 from support.api_manuals import blocks, prepare_checkout, run_as_printed
 from support.bank.case_commands import CaseCommands
+from support.case_system_events import report_case_event
 from support.consortium import ROOT, Checks, Consortium, free_ports, is_cosigned
 from support.court.court_services import CourtServices, file_and_accept_suits
 from support.evidence_client import Api, batch, lines
 from support.loans.scripted_loan import CourtStaffClient, StaffClient
-from support.waiting import until
+from support.waiting import settle, until
 
 from suit_facts import suit_facts
 
@@ -110,6 +111,41 @@ def check_court(check, courts, desk, desk_port, suits):
     found = owners_liability(CORRECTED)
     check("a role that the bank corrected is left to the judge",
           found["is_open"] and "未能核实" in found["remark"], found)
+    return statuses
+
+
+def check_paid_loan(check, courts, officer, statuses, suits):
+    """The books lag behind a payment. Then the loan is paid, and both suits are withdrawn."""
+    def ended():
+        return {item["suit"] for item in officer.todo_items() if item["code"] == "stopped"}
+
+    def says_that_books_lag():
+        path = f"suits/{suits[TRADER]}"
+        return ["账面未见全部回款" in str(page)
+                for page in (officer.ask(path)["owed"], officer.ask(f"{path}/timeline")["summary"])]
+
+    def repay(day, total):
+        add(items, "loan.repayment", {**note, "occurred_at": f"{day}T09:00:00+08:00",
+                                      "principal": "0.00", "interest": "0.00", "penalty": "0.00",
+                                      "unsplit": total})
+        push(api, items[-1:])
+
+    api, items = Api(courts.chain), variant("trader", TRADER)
+    note = {"note_no": last(items, "loan.balance")["fields"]["note_no"]}
+    repay("2026-07-10", "30000.00")
+    add(items, "loan.balance", last(items, "loan.balance")["fields"]
+        | {"occurred_at": "2026-07-31T23:59:00+08:00"})
+    push(api, items[-1:])
+    check("books that lack a payment are named", until(says_that_books_lag, all))
+    for number in TRADER, MORTGAGE:
+        report_case_event(courts.case_port, statuses[suits[number]]["case_number"], "按撤诉处理",
+                          paper=True)
+    settle()
+    check("a withdrawal asks to check the periods",
+          until(ended, lambda found: found == {suits[TRADER], suits[MORTGAGE]}))
+    repay("2026-08-10", "72000.00")
+    check("but not once the loan is paid", until(ended, lambda found: found == {suits[MORTGAGE]}))
+    check("and its books no longer matter", not any(says_that_books_lag()))
 
 
 def main():
@@ -138,7 +174,8 @@ def main():
                  for number in (COMPANY, TRADER, MORTGAGE, SCANNED, CORRECTED)}
         for reference in suits.values():
             assert desk.ask("feng", "approve", reference, "--confirm")[0] == 0
-        check_court(check, courts, desk, desk_port, suits)
+        statuses = check_court(check, courts, desk, desk_port, suits)
+        check_paid_loan(check, courts, officer, statuses, suits)
     check.finish()
 
 

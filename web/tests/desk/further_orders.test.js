@@ -96,7 +96,13 @@ testIn(SERVED, 'the officer reads the orders beside the data', async () => {
   const stage = await openStage()
   const page = stage.page()
   await sees(stage, isFurther ? '交还权属证书' : /^与文书主文一致$/)
-  await tap(stage, '采用法院判项')
+  const debt = page.getByRole('region', { name: '当前欠款' })
+  if (!isFurther) {
+    await sees(debt, '法院已确认判项')
+    assert.equal(await debt.getByRole('button', { name: '核定余额' }).count(), 0)
+    await checkPage(page, 'awaits-adoption')
+  }
+  await tap(isFurther ? stage : debt, '采用法院判项')
   await page.waitForFunction(() => document.querySelector('.sheet-pane')?.scrollTop > 0)
   assert.ok((await stage.getByAltText('裁判文书第 2 页').boundingBox()).width > 550)
   await checkPage(page, `${STEP}-offered`)

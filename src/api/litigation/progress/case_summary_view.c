@@ -49,13 +49,13 @@ static const char *why_not_in_force(const struct loan_history    *h,
 }
 
 static void add_doubts_about_books(const struct loan_history *h, const struct suit_in_history *suit,
-                                   json_t *doubts)
+                                   const struct loan_debt *d, json_t *doubts)
 {
     const struct date lagging =
         note_in_history_lagging_day(h, suit->reference[0] == 0 ? NULL : suit->reference);
     int64_t not_due = 0;
     bool    lacks_compounding = false;
-    if (date_is_known(lagging))
+    if (date_is_known(lagging) && (d->basis == DEBT_UNKNOWN || d->sums.total > 0))
         add_field(doubts, LAGGING_BALANCE_WORDS, date_in_chinese(lagging).text);
     if (omitted_delay_has_stopped_interest(suit)) add_field(doubts, "台账利息", "已停计");
     POOL_EACH(note, h->notes) {
@@ -77,7 +77,7 @@ static json_t *list_doubts(const struct loan_history *h, const struct suit_in_hi
     const struct confirmed_balance *balance = suit->judged.balance;
     json_t                         *doubts = json_array();
     if (omitted_delay_lacks_interest(suit)) add_field(doubts, "此前利息", "台账未填");
-    add_doubts_about_books(h, suit, doubts);
+    add_doubts_about_books(h, suit, d, doubts);
     if (suit->declaration.awaits_service && !suit_has_known_decision(h, suit->reference))
         add_field(doubts, "提前到期", "送达日未登记");
     const struct suit_decision_summary j = suit_summarise_decision(h, suit->reference);

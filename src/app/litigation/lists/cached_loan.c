@@ -8,6 +8,7 @@
 #include "app/litigation/deadline/needless_freezes.h"
 #include "app/litigation/history/cache/loan_history_json.h"
 #include "app/litigation/history/course/presumed_effect.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/course/unknown_days.h"
 #include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/history/debt/loan_debt.h"
@@ -265,7 +266,9 @@ static bool loan_has_todo_without_deadline(const struct loan_history *history)
             suit->effect_due_on.year != 0 || suit->remainder.overdue_since.year != 0 ||
             suit->course.unserved_on.year != 0 ||
             unknown_days_needed(history, suit->reference) != 0 ||
-            presumed_effect_is_awaited(history, suit->reference))
+            presumed_effect_is_awaited(history, suit->reference) ||
+            /* The list drops that suit's task once the loan is paid. */
+            suit_event_ending_without_judgment(history, suit->reference) != NULL)
             return true;
     return history->checks.n > 0 || history->unclear_on.year != 0 ||
            history->unreviewed_on.year != 0;

@@ -47,10 +47,18 @@ const provisional = computed(() =>
 const moneyState = computed(() =>
   /ok|warn/.test(money.value?.tone ?? '') ? money.value : undefined,
 )
-/** Both stages may offer 核定余额. */
-const acts = computed(() => [
-  ...new Map(actionsAt('debt', theCase.beside).map((action) => [action.key, action])).values(),
-])
+const adoption = computed(() =>
+  props.owed.awaits_adoption
+    ? theCase.stages.flatMap(({ acts }) => acts).find((one) => one.besidePaper && one.main)
+    : undefined,
+)
+/** Both stages may offer 核定余额, which the court's operative part makes needless. */
+const acts = computed(() => {
+  const offered = new Map(actionsAt('debt', theCase.beside).map((action) => [action.key, action]))
+  if (!adoption.value) return [...offered.values()]
+  offered.delete('balance')
+  return [adoption.value, ...offered.values()]
+})
 </script>
 
 <template>

@@ -48,9 +48,10 @@ const isUrgent = computed(
     lapsed.value > 0 ||
     (!!first.value && daysBetween(session.value!.today, first.value.last!) <= WEEK_DAYS),
 )
-const isCourtLate = computed(() =>
-  rows.value.some(({ who, state }) => who === 'court' && state !== 'running'),
-)
+const courtsLate = computed(() => {
+  const late = rows.value.filter(({ who, state }) => who === 'court' && state !== 'running')
+  return [...new Set(late.map(({ kind }) => kind))].join('、')
+})
 
 const isMarked = (row: Deadline) => row.code === route.query.right
 const isOpen = ref(false)
@@ -97,7 +98,7 @@ const run: ActionHandler = (action, values, files) =>
         ><template v-if="first"
           >，最早为{{ first.kind }} {{ longDate(first.last!)
           }}<HolidayNote v-if="isUrgent" :on="first.last" /></template
-        ><template v-if="isCourtLate">，法院已超期，可询问</template>
+        ><template v-if="courtsLate">。法院已超过{{ courtsLate }}，可询问</template>
       </summary>
       <ul>
         <DeadlineRow

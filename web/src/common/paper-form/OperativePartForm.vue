@@ -81,9 +81,14 @@ const doubts = computed(() => result.value?.reasons ?? [])
 const doubtOf = ({ key }: Field) => doubts.value.find((doubt) => doubt.field === key)
 const isBlank = ({ key }: { key: string }) => !values[key]?.trim()
 const awaitsCheckOfStatement = computed(() => isByStatement.value && !checked.value?.by_statement)
+/** A form may have no paper yet, and then no check says that several instalments need this. */
+const isConsequenceOfPlan = (key: string) =>
+  key === 'on_default' && (values.instalments ?? '').trim().includes('\n')
 /** An optional field is required where its blank would decide what nobody has read. */
 const isRequired = ({ key, optional }: Field) =>
-  !optional || (!awaitsCheckOfStatement.value && !!result.value?.fields[key]?.is_needed)
+  !optional ||
+  isConsequenceOfPlan(key) ||
+  (!awaitsCheckOfStatement.value && !!result.value?.fields[key]?.is_needed)
 const missing = computed(() => fields.value.filter((field) => isRequired(field) && isBlank(field)))
 const unanswered = computed(() =>
   [...sentences.value, ...missing.value, ...doubts.value].filter(isBlank),

@@ -1,5 +1,6 @@
 #include "app/litigation/history/debt/debt_json.h"
 
+#include "app/litigation/history/course/operative_part_from_court.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/course/unknown_days.h"
@@ -272,15 +273,29 @@ enum gz_err debt_statement_for_printing(const struct loan_history *h, struct dat
     return explain_debt(h, &d, explanation);
 }
 
+static bool awaits_adoption_of_court_part(const struct loan_history *h, const char *suit,
+                                          const struct loan_debt *d)
+{
+    if (suit == NULL) suit = loan_newest_suit_reference(h);
+    return d->basis == DEBT_UNKNOWN && d->stop == NULL && !d->is_all_sold && suit != NULL &&
+           court_operative_part_to_prefill(loan_history_suit_by_reference(h, suit)) != NULL;
+}
+
 json_t *debt_full_json(const struct loan_history *h, const char *suit, struct date day)
 {
     DEFER(buf_fini) struct buf explanation = {0};
     const struct loan_debt     d = get_debt_or_unknown_on_error(h, suit, day);
     DEFER(json_unref) json_t  *owed = debt_summary_json(h, &d, day);
-    if (explain_debt(h, &d, &explanation) != GZ_OK) return NULL;
+    const bool                 awaits_adoption = awaits_adoption_of_court_part(h, suit, &d);
+    if ((awaits_adoption ? buf_add_str(&explanation, "法院已确认判项，核对并采用后即可计算欠款。")
+                         : explain_debt(h, &d, &explanation)) != GZ_OK)
+        return NULL;
+    if (awaits_adoption) json_object_set_new(owed, "awaits_adoption", json_true());
     const struct date lagging = note_in_history_lagging_day(h, suit);
-    if (date_is_known(lagging) && buf_add_all(&explanation, date_in_chinese(lagging).text,
-                                              "的" LAGGING_BALANCE_WORDS, "，未予采用。") != GZ_OK)
+    const bool        is_paid = is_debt_total_known(&d) && d.sums.total == 0;
+    if (date_is_known(lagging) && !is_paid &&
+        buf_add_all(&explanation, date_in_chinese(lagging).text, "的" LAGGING_BALANCE_WORDS,
+                    "，未予采用。") != GZ_OK)
         return NULL;
     json_object_set_new(owed, "remainder", debt_remainder_json(find_open_remainder(h, suit)));
     json_t *more = json_pack("{s:o, s:s%, s:o*}", "parts", debt_breakdown_json(&d), "says",
