@@ -15,7 +15,7 @@ struct bank_operation {
     struct job                    *measuring, *timing, *telling, *reporting;
     struct alarms_page_context     page;
     struct procedure_route_context procedures;
-    /* The caller sets first_steps.backups before the web UI opens. */
+    /* The caller sets first_steps.backups and .callers before the web UI opens. */
     struct first_steps_page        first_steps;
     /* The "about" page. The caller sets about.audit before calling bank_operation_open. */
     struct about_page              about;

@@ -60,7 +60,8 @@ def push_variants(api):
     scanned, corrected = variant("company", SCANNED), variant("company", CORRECTED)
     owner = last(scanned, "loan.party")
     add(scanned, "loan.paper",
-        {"paper": "身份证件", "subject.number": owner["fields"]["id_number"]}, files=owner.pop("files"))
+        {"paper": "身份证件", "subject.number": owner["fields"]["id_number"]},
+        files=owner.pop("files"))
     owner = last(corrected, "loan.party")
     owner["fields"]["role"] = "保证人"
     target = owner["event_number"]

@@ -1,5 +1,6 @@
 #include "api/evidence/evidence_answer.h"
 
+#include "app/people/caller_gate.h"
 #include "app/evidence/issue_receipt.h"
 #include "core/base64.h"
 #include "core/json.h"
@@ -14,6 +15,14 @@ enum problem_kind evidence_problem(const struct bank *bank, const struct intake_
     if (r->key_is_taken) return PROBLEM_KEY_TAKEN;
     if (r->answer.result == INTAKE_CONFLICT) return PROBLEM_CONFLICT;
     return r->answer.result == INTAKE_REFUSED ? PROBLEM_REFUSED : PROBLEM_KINDS;
+}
+
+void evidence_note_outcome(const struct http_request *r, enum problem_kind problem)
+{
+    if (r->caller == NULL) return;
+    if (problem == PROBLEM_KINDS) caller_pass_note_accepted_push(r->caller);
+    if (problem == PROBLEM_DEFECTS || problem == PROBLEM_REFUSED)
+        caller_pass_note_refused_push(r->caller, NULL, "记录未通过校验");
 }
 
 const char *evidence_in_the_way(const struct intake_request *r)

@@ -5,8 +5,12 @@
 
 /* Why it was not recorded; PROBLEM_KINDS: it is. */
 enum problem_kind evidence_problem(const struct bank *bank, const struct intake_request *r);
+/* Tells the signed port what became of a pushed item. `problem` is PROBLEM_KINDS if it is recorded.
+ * A conflict or a busy bank counts as neither accepted nor refused. */
+struct http_request;
+void        evidence_note_outcome(const struct http_request *r, enum problem_kind problem);
 /* Evidence number of the record because of which a request was refused; NULL: there is none. */
-const char       *evidence_in_the_way(const struct intake_request *r);
+const char *evidence_in_the_way(const struct intake_request *r);
 /* Receipts of those that are recorded, signed together: notes[i] is that of requests[i], and stays
  * empty where there is none. At most EVIDENCE_SIGNED_MAX. */
 enum { EVIDENCE_SIGNED_MAX = 100 };

@@ -81,6 +81,9 @@ static enum gz_err add_result(struct batch_upload *u, const struct line *l)
 {
     struct evidence_line answer = {.number = l->number, .item = &l->item, .request = l->request};
     if (l->request != NULL) answer.receipt = buf_bytes(&u->receipts[l->request - u->requests]);
+    evidence_note_outcome(u->request, l->request == NULL
+                                          ? PROBLEM_DEFECTS
+                                          : evidence_problem(u->site->o.bank, l->request));
     TRY(evidence_add_line(u->site->o.bank, &answer, &u->results));
     return u->results.n > RESULTS_IN_MEMORY ? spill(u) : GZ_OK;
 }

@@ -81,6 +81,7 @@ static enum gz_err take_key(struct post *p)
 static enum gz_err refuse_item(const struct post *p)
 {
     const struct intake_item *item = &p->item;
+    if (!p->is_dry_run) evidence_note_outcome(p->r, PROBLEM_DEFECTS);
     const bool is_json = item->defects_n > 1 || strcmp(item->defects[0].code, "json") != 0;
     const struct problem problem = {.kind = is_json ? PROBLEM_DEFECTS : PROBLEM_JSON,
                                     .request_id = p->r->id,
@@ -94,6 +95,7 @@ static enum gz_err answer(const struct post *p, struct bytes receipt)
     const struct bank      *bank = p->site->o.bank;
     struct http_reply      *reply = p->reply;
     const enum problem_kind kind = evidence_problem(bank, &p->request);
+    if (!p->is_dry_run) evidence_note_outcome(p->r, kind);
     if (kind == PROBLEM_REFUSED || kind == PROBLEM_CONFLICT) {
         const struct problem problem = {.kind = kind,
                                         .code = p->request.answer.code,

@@ -1,6 +1,7 @@
 #include "api/evidence/signed_api_listener.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "api/evidence/evidence_site.h"
 #include "api/media_type.h"
@@ -26,6 +27,7 @@ struct signed_request_state {
     const struct http_upload     *upload;
     struct hasher                 hasher;
     bool                          is_encrypted;
+    bool                          is_push; /* It would record something, unlike a dry run. */
     /* The bytes of memory reserved for buffering the request body. 0: the body is passed on as it
      * arrives. */
     size_t                        reserved_bytes;
@@ -42,8 +44,21 @@ static void signed_request_state_fini(struct signed_request_state *c)
 
 /* --- error replies to signed requests --------------------------------------------------------- */
 
+/* Behind a gateway, a refusal counts against the certificate's owner, so that nobody can make
+ * another caller appear refused. A client that must wait a second simply tries again. */
+static void note_refused_push(const struct signed_request_state *c, const struct problem *p)
+{
+    const char *header = c->listener->gateway_header;
+    const char *owner = header[0] == 0 ? NULL : http_header(&c->request, header);
+    if (!c->is_push || (header[0] != 0 && owner == NULL)) return;
+    if (p->kind == PROBLEM_QUOTA && c->admission.retry_after_s <= 1) return;
+    caller_pass_note_refused_push(&c->admission, owner,
+                                  p->title != NULL ? p->title : problem_title(p->kind));
+}
+
 static enum gz_err reply_with_problem_json(struct signed_request_state *c, struct problem p)
 {
+    note_refused_push(c, &p);
     p.request_id = c->request.id;
     api_request_count_refusal(&c->admission);
     return problem_reply(&p, c->reply);
@@ -92,6 +107,8 @@ static enum gz_err authorise_signed_request(struct signed_request_state *c)
     c->request.caller = &c->admission;
     TRY(route_enter(AT_PUSH_API, &c->request, ROLE_CALLER, &found));
     if (found.route->act == ACT_OPEN) return GZ_OK;
+    c->is_push = found.route->act == ACT_EVIDENCE_ADD && c->upload != NULL &&
+                 !bytes_ends(c->request.path, BYTES_LIT("/check"));
     const enum gz_err e = api_admission_check_request(
         c->listener->gate, http_request_head(&c->request), clock_now().s, &c->admission);
     if (e == GZ_DENIED) return refuse_bad_signature(c);

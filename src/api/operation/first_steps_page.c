@@ -1,6 +1,7 @@
 #include "api/operation/first_steps_page.h"
 
 #include "api/operation/backup_download.h"
+#include "api/operation/loan_notices.h"
 #include "api/operation/operator_duties.h"
 #include "app/operation/first_steps.h"
 #include "base/refusal.h"
@@ -79,11 +80,14 @@ static enum gz_err get_first_steps(void *ctx, struct page_call *call, json_t **a
     TRY(add_open_steps(&s, is_new_bank ? BANK_IS_NEW : BANK_IS_AT_WORK, steps));
     const bool may_back_up = has_loans && has_folder && account_role_allows(&call->who, ACT_BACKUP);
     TRY(operator_duties_list(call, p->bank->pool, &s, duties));
+    DEFER(json_unref) json_t *notices = json_array();
+    TRY(loan_notices_list(call, p->bank->pool, p->callers, notices));
     const bool shows_backup = (p->has_stand_ins || may_back_up) && has_folder && s.backup_s != 0;
     return json_assign_or_fail_if_null(
-        answer, JSON_OBJECT_OF(PUT("steps", json_incref(steps)), PUT("may_back_up", may_back_up),
-                               PUT("duties", json_incref(duties)),
-                               PUT_IF(shows_backup, "backup", newest_backup_json(&s))));
+        answer,
+        JSON_OBJECT_OF(PUT("steps", json_incref(steps)), PUT("may_back_up", may_back_up),
+                       PUT("duties", json_incref(duties)), PUT("notices", json_incref(notices)),
+                       PUT_IF(shows_backup, "backup", newest_backup_json(&s))));
 }
 
 static enum gz_err post_backup(void *ctx, struct page_call *call, json_t **)

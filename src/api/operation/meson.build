@@ -12,5 +12,6 @@ api_sources += files(
   'backup_route.c',
   'backup_download.c',
   'first_steps_page.c',
+  'loan_notices.c',
   'operator_duties.c',
 )

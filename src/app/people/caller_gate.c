@@ -1,19 +1,26 @@
 #include "app/people/caller_gate.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "app/outage.h"
 #include "base/beijing.h"
+#include "base/chinese_date.h"
 #include "core/crypto/ed25519_table.h"
 #include "core/crypto/sm2_table.h"
+#include "host/file.h"
 #include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
 #include "host/metric_registry.h"
 #include "host/nonce_store.h"
 #include "host/turn.h"
 #include "host/worker.h"
 
 enum { CALLERS_RELOAD_MS = 60 * 1000, SECONDS_A_DAY = 24 * 3600, MIB_SHIFT = 20 };
+enum { REFUSAL_REASON_SIZE = 128, REFUSALS_FILE_MODE = 0600 };
 
 union precomputed_key_table {
     struct sm2_table     sm2;
@@ -33,6 +40,9 @@ struct cached_caller {
     int64_t                     day, second;
     struct api_caller_usage     usage;
     uint64_t                    calls_this_second, running_calls, bytes_in_memory;
+    /* When the first push since the last accepted one was refused (0: none), and why the last. */
+    _Atomic int64_t             refused_since_s;
+    char                        refusal[REFUSAL_REASON_SIZE];
 };
 
 struct api_admission_control {
@@ -50,6 +60,7 @@ struct api_admission_control {
      * callers_lock. */
     pthread_mutex_t              usage_lock;
     struct nonce_store          *nonces;
+    bool                         has_unsaved_refusals;
 };
 
 /* --- the in-memory list of registered API callers --------------------------------------------- */
@@ -100,16 +111,19 @@ static int64_t seconds_until_end_of_day(int64_t day, int64_t now_s)
 
 /* Reports, as a metric, the time left until an API caller's key or security assessment expires. The
  * metric is set only in the last CALLER_WARNING_DAYS days, so that its alarm is not raised too
- * early. */
+ * early. What has expired gets another label, and thus a new alarm. */
 static void update_expiry_metric(const struct caller *c, const char *expiring_item,
                                  int64_t last_day)
 {
-    char          label[2 * CALLER_NAME_MAX];
+    char          label[2 * CALLER_NAME_MAX], expired[2 * CALLER_NAME_MAX];
     const int64_t left_s = seconds_until_end_of_day(last_day, clock_now().s);
+    const bool    is_due = c->state == CALLER_LIVE && left_s / SECONDS_A_DAY <= CALLER_WARNING_DAYS;
     (void)snprintf(label, sizeof label, "%s %s", c->name, expiring_item);
-    if (c->state == CALLER_LIVE && left_s / SECONDS_A_DAY <= CALLER_WARNING_DAYS)
-        metric_set(METRIC_EXPIRES, label, left_s < 0 ? 0 : left_s);
+    (void)snprintf(expired, sizeof expired, "%s %s已过期", c->name, expiring_item);
+    if (is_due && left_s > 0) metric_set(METRIC_EXPIRES, label, left_s);
     else metric_unset(METRIC_EXPIRES, label);
+    if (is_due && left_s <= 0) metric_set(METRIC_EXPIRES, expired, 0);
+    else metric_unset(METRIC_EXPIRES, expired);
 }
 
 static enum gz_err refresh_cached_api_caller(void *ctx, const struct caller *c)
@@ -130,8 +144,109 @@ enum gz_err api_admission_reload_callers(struct api_admission_control *g)
     return api_caller_list(db, refresh_cached_api_caller, g);
 }
 
+/* --- callers whose pushes are refused --------------------------------------------------------- */
+
+/* The bank's debts depend on such a caller. Requires `callers_lock`. */
+static bool is_expected_to_push(const struct cached_caller *k)
+{
+    return (k->row.state == CALLER_LIVE || k->row.state == CALLER_SUSPENDED) &&
+           (k->row.terms.access.rights & CALLER_MAY_PUSH) != 0;
+}
+
+static void set_refusal(struct api_admission_control *g, struct cached_caller *k, int64_t at_s,
+                        const char *reason)
+{
+    TURN_TAKE(g->usage_lock);
+    if (at_s == 0 || k->refused_since_s == 0) k->refused_since_s = at_s;
+    (void)snprintf(k->refusal, sizeof k->refusal, "%s", reason);
+    g->has_unsaved_refusals = true;
+}
+
+void caller_pass_note_refused_push(const struct caller_pass *p, const char *name,
+                                   const char *reason)
+{
+    pthread_rwlock_rdlock(&p->gate->callers_lock);
+    struct cached_caller *k =
+        name == NULL ? p->caller : find_cached_caller(p->gate, bytes_str(name));
+    if (k != NULL && is_expected_to_push(k)) set_refusal(p->gate, k, p->now_s, reason);
+    pthread_rwlock_unlock(&p->gate->callers_lock);
+}
+
+void caller_pass_note_accepted_push(const struct caller_pass *p)
+{
+    if (p->caller->refused_since_s != 0) set_refusal(p->gate, p->caller, 0, "");
+}
+
+static enum gz_err list_refused_callers(struct api_admission_control *g, struct buf *out)
+{
+    TURN_TAKE(g->usage_lock);
+    for (const struct cached_caller *k = g->callers; k != NULL; k = k->next) {
+        if (k->refused_since_s == 0 || !is_expected_to_push(k)) continue;
+        const struct date since = date_in_beijing((struct time){k->refused_since_s, 0});
+        TRY(buf_addf(out, "%s“%s”的推送自%s起被拒绝（%s）", out->n > 0 ? "，" : "",
+                     k->row.terms.purpose, date_in_chinese(since).text, k->refusal));
+    }
+    return GZ_OK;
+}
+
+enum gz_err api_admission_list_refused_callers(struct api_admission_control *g, struct buf *out)
+{
+    pthread_rwlock_rdlock(&g->callers_lock);
+    const enum gz_err e = list_refused_callers(g, out);
+    pthread_rwlock_unlock(&g->callers_lock);
+    return e;
+}
+
+static enum gz_err find_refusals_file(const struct api_admission_control *g, char out[PATH_MAX])
+{
+    return path_join(g->options.nonce_folder, "refused-callers.json", out, PATH_MAX);
+}
+
+/* Returns {name: [since, reason]}, or NULL if the file has that already. */
+static json_t *take_unsaved_refusals(struct api_admission_control *g)
+{
+    TURN_TAKE(g->reload_lock);
+    pthread_mutex_lock(&g->usage_lock);
+    json_t *all = g->has_unsaved_refusals ? json_object() : NULL;
+    for (const struct cached_caller *k = g->callers; all != NULL && k != NULL; k = k->next)
+        if (k->refused_since_s != 0)
+            json_object_set_new(all, k->row.name,
+                                json_pack("[I, s]", (json_int_t)k->refused_since_s, k->refusal));
+    g->has_unsaved_refusals = false;
+    pthread_mutex_unlock(&g->usage_lock);
+    return all;
+}
+
+/* A source that is refused may stop trying, so a restart must not forget it. */
+static void save_refusals(struct api_admission_control *g)
+{
+    DEFER(json_unref) json_t  *all = take_unsaved_refusals(g);
+    DEFER(buf_fini) struct buf text = {0};
+    char                       path[PATH_MAX];
+    if (all == NULL) return;
+    if (find_refusals_file(g, path) != GZ_OK || json_add_text(all, &text) != GZ_OK ||
+        file_replace(path, buf_bytes(&text), REFUSALS_FILE_MODE) != GZ_OK)
+        log_line(LOG_WARNING, "callers", "refusals not saved");
+}
+
+static void load_refusals(struct api_admission_control *g)
+{
+    char path[PATH_MAX];
+    if (find_refusals_file(g, path) != GZ_OK) return;
+    DEFER(json_unref) json_t *all = json_load_file(path, 0, NULL);
+    for (struct cached_caller *k = g->callers; k != NULL; k = k->next) {
+        json_int_t  since_s;
+        const char *reason;
+        if (json_unpack(json_object_get(all, k->row.name), "[I, s]", &since_s, &reason) == 0)
+            set_refusal(g, k, since_s, reason);
+    }
+}
+
+/* --- opening and closing ---------------------------------------------------------------------- */
+
 static int64_t run_periodic_caller_reload(void *gate)
 {
+    save_refusals(gate);
     const enum gz_err e = api_admission_reload_callers(gate);
     if (e != GZ_OK) log_line(LOG_WARNING, "callers", "not reloaded code=%s", err_name(e));
     return CALLERS_RELOAD_MS;
@@ -153,6 +268,7 @@ enum gz_err api_admission_open(const struct api_admission_options *o,
         ed25519_table_init_base(&g->ed25519_base);
         TRY(nonce_store_open(o->nonce_folder, &g->nonces));
         TRY(api_admission_reload_callers(g));
+        load_refusals(g);
         TRY(worker_start_held(run_periodic_caller_reload, g, outage_is_on, &g->worker));
     }
     *out = g;
@@ -165,6 +281,7 @@ void api_admission_close(struct api_admission_control **gate)
     struct api_admission_control *g = *gate;
     if (g == NULL) return;
     worker_stop(&g->worker);
+    save_refusals(g);
     nonce_store_close(&g->nonces);
     while (g->callers != NULL) {
         struct cached_caller *k = g->callers;

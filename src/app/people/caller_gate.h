@@ -16,7 +16,7 @@ struct api_admission_options {
     struct db_pool *pool;
     /* The URL of the API for signed requests (the setting calls_url). NULL: that port is closed. */
     const char     *url;
-    /* The folder that stores the nonces of past requests, to detect replays. */
+    /* The folder that stores the nonces of past requests, and whose pushes are refused. */
     const char     *nonce_folder;
     bool            is_sandbox; /* Also admit API callers that are still in testing. */
 };
@@ -60,6 +60,15 @@ void        api_request_count_refusal(struct caller_pass *p);
 void        caller_pass_release(struct caller_pass *p);
 /* Releases what the argument owns. Use with DEFER. */
 void        api_request_admission_fini(struct caller_pass *p);
+
+/* Notes that a push was refused, with a short Chinese reason. `name` is the caller that the gateway
+ * has authenticated, or NULL for the one that the request's key names. */
+void        caller_pass_note_refused_push(const struct caller_pass *p, const char *name,
+                                          const char *reason);
+void        caller_pass_note_accepted_push(const struct caller_pass *p);
+/* Appends "core.bank 自 2026年3月10日起（密钥已过期）" for each caller that should push, and none
+ * of whose pushes was accepted since the last refusal. */
+enum gz_err api_admission_list_refused_callers(struct api_admission_control *g, struct buf *out);
 
 /* An API caller's usage since midnight in Beijing, or since the process started if that is
  * later. */

@@ -15,6 +15,7 @@ import { mayStartCollection } from './robots/attention-counts'
 import { useRobotCollection } from './robots/collection-request'
 import BulkActions from './suits/BulkActions.vue'
 import CaseTable from './suits/CaseTable.vue'
+import EmptyList from './suits/EmptyList.vue'
 import HearingAttendee from './suits/HearingAttendee.vue'
 import ListTotal from './suits/ListTotal.vue'
 import LoanScreeningResults from './suits/LoanScreeningResults.vue'
@@ -310,16 +311,14 @@ const unscreened = computed(() =>
       />
       <RouterLink v-else :to="`/suits/${row.key}`">查看案件</RouterLink>
     </CaseTable>
+    <EmptyList v-else-if="isLoaded && !memos.isLoading.value && !conditions" />
     <EmptyState
       v-else-if="isLoaded && !memos.isLoading.value"
       kind="empty"
       title="暂无符合条件的案件"
       :says="conditions"
     >
-      <el-button v-if="conditions" @click="change(NO_FILTER)">清除条件</el-button>
-      <RouterLink v-else-if="hasPermission('suit.enter')" to="/suits/import"
-        >从表格导入现有的贷款或案件</RouterLink
-      >
+      <el-button @click="change(NO_FILTER)">清除条件</el-button>
     </EmptyState>
     <EmptyState v-else-if="!error" kind="loading" />
   </section>

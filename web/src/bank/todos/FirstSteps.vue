@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { getDataOrThrow } from '../../common/client'
+import EmptyState from '../../common/EmptyState.vue'
 import { useLoad } from '../../common/use-load'
 import { bank } from '../api-client'
 import OperatorDuties from './OperatorDuties.vue'
 
-/** One line with a new bank's first steps and the operator's duties. */
+/** Notices about missing data, and one line with the first steps and the operator's duties. */
 const PAGES: Record<string, string> = {
   settings: '/settings',
   hotline: '/settings',
@@ -21,6 +22,14 @@ loaded.startPolling(POLL_S, () => !!(steps.value.length || data.value?.duties.le
 </script>
 
 <template>
+  <EmptyState
+    v-for="{ key, title, says } in data?.notices"
+    :key="key"
+    class="panel notice"
+    kind="partial"
+    :title="title"
+    :says="says"
+  />
   <div v-if="data" class="first no-print">
     <section v-if="steps.length" class="panel steps" aria-label="开始使用">
       开始使用：
@@ -38,6 +47,9 @@ loaded.startPolling(POLL_S, () => !!(steps.value.length || data.value?.duties.le
   flex-wrap: wrap;
   align-items: baseline;
   gap: 0 8px;
+}
+.notice {
+  margin-bottom: var(--s3);
 }
 .first > * {
   flex: 1 1 auto;
