@@ -55,7 +55,7 @@ def check_refusals(calls, core, officer):
     assert core.send("POST", "/v1/evidence", body, forged)[0] == 403
     check("a dry run or another's certificate raises no notice", not refused(), refused())
     assert core.post(wrong)[0] == 422
-    check("an invalid record does", "core.bank" in refused() and "校验" in refused(), refused())
+    check("an invalid record does", "核心系统" in refused() and "校验" in refused(), refused())
     assert batch(core, lines(repayment("R1")))[1][0]["result"] == "accepted"
     check("an accepted line ends it", not refused(), refused())
 

@@ -18,7 +18,7 @@ static enum gz_err add_refused_pushes(struct api_admission_control *callers, jso
     DEFER(buf_fini) struct buf says = {0};
     TRY(api_admission_list_refused_callers(callers, &says));
     if (says.n == 0) return GZ_OK;
-    TRY(buf_add_str(&says, "推送被拒绝，此后的还款可能未计入欠款。起诉或告知欠款前请核对账面，"
+    TRY(buf_add_str(&says, "，此后的还款可能未计入欠款。起诉或告知欠款前请核对账面，"
                            "并请安全管理员联系该系统补推。"));
     return add_notice(list, "refused_pushes", "欠款可能不准确", json_of_bytes(buf_bytes(&says)));
 }
@@ -51,7 +51,6 @@ static json_t *quote_name(const char *name)
 static enum gz_err add_empty_scope(const struct page_call *call, struct db_pool *pool, json_t *list)
 {
     struct scope_search s = {.permit = account_build_permission_request(&call->who, ACT_SUIT_LIST)};
-    if (s.permit.is_branch_wide) return GZ_OK;
     s.permit.head_branch = call->permit.head_branch;
     DB_SESSION(db, pool);
     const enum gz_err e = loan_branches_visit_distinct(db, look_at_branch, &s);

@@ -66,8 +66,8 @@ void        api_request_admission_fini(struct caller_pass *p);
 void        caller_pass_note_refused_push(const struct caller_pass *p, const char *name,
                                           const char *reason);
 void        caller_pass_note_accepted_push(const struct caller_pass *p);
-/* Appends "core.bank 自 2026年3月10日起（密钥已过期）" for each caller that should push, and none
- * of whose pushes was accepted since the last refusal. */
+/* Appends a Chinese clause for each caller that should push, and none of whose pushes was accepted
+ * since the last refusal. */
 enum gz_err api_admission_list_refused_callers(struct api_admission_control *g, struct buf *out);
 
 /* An API caller's usage since midnight in Beijing, or since the process started if that is

@@ -20,6 +20,7 @@ app_sources += files(
   'choose_todo_next_step.c',
   'todo_row_text.c',
   'todo_stake.c',
+  'ended_suit_todo.c',
   'enforcement_list_row.c',
   'staff_entered_suit_outcome.c',
   'court_fee_status.c',

@@ -8,6 +8,7 @@
 #include "app/litigation/lists/choose_todo_next_step.h"
 #include "app/litigation/lists/compliance_todos.h"
 #include "app/litigation/lists/memo_todos.h"
+#include "app/litigation/lists/ended_suit_todo.h"
 #include "app/litigation/lists/missing_day_todos.h"
 #include "app/litigation/lists/settlement_todos.h"
 #include "app/litigation/lists/todo_row_text.h"
@@ -570,22 +571,6 @@ static enum gz_err add_instalment_todos(struct todo_list *l, const struct loan_d
     return GZ_OK;
 }
 
-/* After a suit has ended, staff must check its limitation and guarantee periods. A loan on which
- * nothing is owed has none to check. */
-static void drop_needless_check_of_ended_suit(struct todo_list                 *l,
-                                              const struct loan_deadlines_view *loan,
-                                              const char                       *reference)
-{
-    if (!loan->owed.is_known || money_fen(loan->owed.sum) != 0) return;
-    struct suit_todo_state *s =
-        find_suit_todo_state(&l->suit_states, loan->loan_id, bytes_str(reference));
-    if (s == NULL) return;
-    s->tasks_shown_by_deadline |= DAY_BIT(DAY_STOPPED);
-    s->task_facts.told &=
-        ~(FILING_TASK_BIT(RETURNED) | FILING_TASK_BIT(REFUSED) | FILING_TASK_BIT(DISMISSED) |
-          FILING_TASK_BIT(WITHDRAWN) | FILING_TASK_BIT(DEEMED_WITHDRAWN));
-}
-
 enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view *loan)
 {
     struct todo_list              *l = list;
@@ -608,7 +593,7 @@ enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view
             TRY(add_todo_arising_from_docket(l, loan, reference, end));
         if (unserved.waiting_since.year != 0)
             TRY(add_todo_arising_from_docket(l, loan, reference, unserved));
-        drop_needless_check_of_ended_suit(l, loan, reference);
+        ended_suit_todo_drop_if_paid(l, loan, reference);
         TRY(missing_day_todos_add_receipt(l, loan, reference));
         TRY(add_todos_about_judgment(l, loan, suit));
         TRY(add_instalment_todos(l, loan, suit));
