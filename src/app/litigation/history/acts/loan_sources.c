@@ -180,13 +180,14 @@ static enum gz_err add_things_of_motion(const struct loaded_suit *suit, const ch
 }
 
 /* A text that cannot be read adds nothing, so that it costs the loan no deadline. */
-static enum gz_err read_requests(struct loaded_suit *suit, struct memory_pool *pool,
+static enum gz_err read_requests(struct open_suit *o, struct memory_pool *pool,
                                  struct suit_sources *out)
 {
     DEFER(buf_fini) struct buf list = {0};
     const struct motion_head  *heads;
-    if (is_standing_draft(suit->row)) TRY(overlook_damage(add_leads_of_complaint(suit, pool, out)));
-    TRY(overlook_damage(motion_heads_of_suit(suit->db, suit->row->id, &list)));
+    struct loaded_suit        *suit = o->loaded;
+    if (is_standing_draft(&o->row)) TRY(overlook_damage(add_leads_of_complaint(suit, pool, out)));
+    TRY(overlook_damage(motion_heads_of_suit(suit->db, o->row.id, &list)));
     for (size_t i = 0, n = motion_summaries_as_array(&list, &heads); i < n; i++)
         if (heads[i].state != MOTION_DROPPED && strcmp(heads[i].kind, "preservation") == 0)
             TRY(overlook_damage(add_things_of_motion(suit, heads[i].reference, pool, out)));
@@ -254,7 +255,7 @@ static enum gz_err read_suit(void *sources, const struct suit *row)
         TRY(buf_add(&o->row.encrypted_draft, buf_bytes(&row->encrypted_draft)));
 
     struct suit_sources suit = {.reference = o->row.reference};
-    TRY(read_requests(o->loaded, &store->pool, &suit));
+    TRY(read_requests(o, &store->pool, &suit));
     TRY(read_court_file(o, &suit));
     if (is_handed_in(&s->entries, suit.reference)) TRY(read_handed_in_version(o, &suit));
     POOL_APPEND(&store->pool, s->suits, &suit);
