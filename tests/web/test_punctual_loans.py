@@ -92,9 +92,16 @@ class Course(ImportedSuits):
     def prepare_hearing(self, suit):
         for step in ({"code": "assigned", "judge": JUDGE}, {"code": "fee_paid"},
                      {"code": "hearing", "on": str(HEARD), "time": "09:00", "room": "第一法庭"},
-                     *({"code": "served", "party": place, "way": "post"}
+                     *({"code": "served", "party": place, "way": "post", "on": str(FILED)}
                        for place in self.places(suit)[1:])):
             enter_step(self.clerk, f"cases/ccb.sd/{suit}", step)
+
+    def hear(self, suit):
+        """The judge himself must find that a mortgage is proved."""
+        super().hear(suit)
+        for issue in self.contest(suit)["issues"]:
+            if issue["is_open"]:
+                self.find(suit, "save", issue=issue["key"], result="proved", text="已核对原件")
 
 
 def check_judges_view(course, suits):
