@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Tries every cause of a hold against every way by which a suit leaves the bank. A cause or way
 that suit_gate.h lists and the tables below lack fails the test. All people are invented."""
+import hashlib
 import re
 from dataclasses import dataclass
 from datetime import date
@@ -245,6 +246,31 @@ def check_reason_for_conflict(bank):
     until(lambda: suit in bank.court.statuses)
 
 
+def mark_of_release(bank, suit, hold):
+    """Returns how the audit log's detail begins, for a release from a hold with this text."""
+    [(version,)] = bank.chain.databases["bank"].sql(
+        "SELECT content FROM suit WHERE reference = ?", suit)
+    return f"{suit} {hashlib.new('sm3', version + hold.encode()).hexdigest()[:16]}"
+
+
+def check_stored_releases(bank, suit):
+    """The suit was released from a reading of LOWER, and is now held by one of 90000.00."""
+    sentence = bank.file(suit)  # It begins with the day of the reading.
+    fen = PRINCIPAL.replace(".", ""), LOWER.replace(".", "")
+    facts = f"CONFLICT\nconflict_balance\t{sentence[:10]}\t{fen[0]}\t{fen[1]}\t"
+    sql = bank.chain.databases["bank"].sql
+    [(row, detail)] = sql("SELECT id, detail FROM audit WHERE action = 'suit_released'")
+    check("a release is marked by the hold's facts, and by none of its words",
+          detail.startswith(mark_of_release(bank, suit, facts)), detail)
+    older = mark_of_release(bank, suit, sentence)
+    sql("INSERT INTO audit (at_ms, action, matter, who, detail, row_sum)"
+        " SELECT at_ms, action, matter, who, ?, row_sum FROM audit WHERE id = ?", older, row)
+    check("an older release, which is marked by the sentence, still lifts its hold",
+          bank.download(suit) is None)
+    bank.read_ledger(["N-1"], "80000.00")
+    check("and no other", "80000.00" in str(bank.file(suit)))
+
+
 def check_release(bank):
     def acts(staff):
         return {act["key"] for act in bank.page(suit, staff)["now"]["acts"]}
@@ -260,6 +286,7 @@ def check_release(bank):
           and "file" in acts(bank.officer) and "准许提交" in str(bank.page(suit)["history"]))
     bank.read_ledger(["N-1"], "90000.00")
     check("another reading is another hold", "90000.00" in str(bank.file(suit)))
+    check_stored_releases(bank, suit)
 
 
 def try_causes(causes, *more_checks):

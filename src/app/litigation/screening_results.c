@@ -39,7 +39,7 @@ enum gz_err screening_results_add_with_reason(struct screening_results   *f,
         TRY(buf_add_all(&message, r->remedy_separator, one.remedy));
     one.message = pool_copy_string(&f->pool, buf_bytes(&message));
     one.note = one.guarantor = one.party = one.missing_field_label = "";
-    one.evidence_kind = one.evidence_about = one.evidence_id = "";
+    one.evidence_kind = one.evidence_about = one.evidence_id = one.facts = "";
     POOL_APPEND(&f->pool, *f, &one);
     f->blocking_n += r->level == SCREENING_STOP;
     f->warnings_n += r->level == SCREENING_NOTICE;

@@ -27,6 +27,9 @@ struct screening_result {
     json_t     *records; /* owned; the evidence numbers of the records concerned */
     /* For contradicting records, an owned array with the {"value","source"} of each. */
     json_t     *values;
+    /* Of an expired right or a conflict: what it is about and what was found, as keys, days and
+     * values without our wording. It is not stored. A release depends on it (suit_gate.h). */
+    const char *facts;
 
     json_t *stored_json; /* the JSON from which this result was loaded, or NULL; owned */
 };

@@ -91,6 +91,7 @@ static enum gz_err compare_loan_term(const struct loan_vs_robot_data_context *x,
     if (recorded.n == 0 || external.n == 0) return GZ_OK;
     screening_results_note_compared(x->out, term->label);
     if (term->is_same(recorded, external)) return GZ_OK;
+    TRY(data_conflict_add_fact(&c, bytes_str(term->record_field)));
     TRY(buf_add_all(&c.message, term->label, "不一致"));
     TRY(data_conflict_add_source_value(&c, recorded,
                                        describe_record_as_source_of_value(x->f, x->contract)));

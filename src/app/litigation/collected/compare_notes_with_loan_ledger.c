@@ -50,6 +50,8 @@ static enum gz_err compare_loan_note_field(const struct loan_note_vs_ledger_cont
     if (recorded.n == 0 || external.n == 0) return GZ_OK;
     screening_results_note_compared(x->out, field->heading);
     if (field->is_same(recorded, external)) return GZ_OK;
+    TRY(data_conflict_add_fact(&c, note_number));
+    TRY(data_conflict_add_fact(&c, bytes_str(field->record_field)));
     TRY(buf_addf(&c.message, "借据%.*s的%s不一致", (int)note_number.n, (const char *)note_number.p,
                  field->label));
     TRY(data_conflict_add_source_value(&c, recorded, describe_record_as_source_of_value(x->f, r)));
@@ -122,6 +124,7 @@ static enum gz_err report_unrecorded_loan_note(const struct loan_note_vs_ledger_
     DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_NOTE,
                                                         .mask = MASK_NONE};
     const struct bytes note_number = collected_value_by_name(ledger_note, "借据编号");
+    TRY(data_conflict_add_fact(&c, note_number));
     TRY(buf_addf(&c.message, "借据%.*s未存证", (int)note_number.n, (const char *)note_number.p));
     TRY(data_conflict_add_source_value(
         &c, (struct bytes){0},
@@ -141,6 +144,7 @@ static enum gz_err report_note_not_in_ledger(const struct loan_note_vs_ledger_co
     DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_NOTE,
                                                         .mask = MASK_NONE};
     const struct bytes note_number = loan_field_value(x->f, r, "note_no");
+    TRY(data_conflict_add_fact(&c, note_number));
     TRY(buf_addf(&c.message, "台账中无借据%.*s", (int)note_number.n, (const char *)note_number.p));
     TRY(data_conflict_add_source_value(&c, loan_field_value(x->f, r, "amount"),
                                        describe_record_as_source_of_value(x->f, r)));

@@ -45,6 +45,7 @@ static enum gz_err report_security_conflict(const struct loan_security_type *s,
                    recorded_kind.n > 0            ? "，并更正台账"
                    : strcmp(s->kind, "保证") == 0 ? "，有保证人的追加为被告"
                                                   : "，有担保物的予以补录");
+    TRY(data_conflict_add_fact(&c, bytes_str(s->kind)));
     TRY(buf_add_all(&c.message, recorded_kind.n > 0 ? "起诉资料中有" : "台账中有", s->kind,
                     recorded_kind.n > 0 ? "，台账中没有" : "，起诉资料中没有"));
     TRY(data_conflict_add_source_value(&c, recorded_kind, recorded_source));

@@ -9,13 +9,19 @@ void data_conflict_fini(struct data_conflict *c)
 {
     json_decref(c->values);
     buf_fini(&c->message);
+    buf_fini(&c->facts);
     buf_fini(&c->first_masked);
+}
+
+enum gz_err data_conflict_add_fact(struct data_conflict *c, struct bytes fact)
+{
+    TRY(buf_add(&c->facts, fact));
+    return buf_add_str(&c->facts, "\t");
 }
 
 /* Appends a phrase with the source's name and its masked value to the conflict's message, and a
  * matching row to c->values. */
-enum gz_err data_conflict_add_source_value(struct data_conflict *c, struct bytes value,
-                                           json_t *source)
+static enum gz_err show_source_value(struct data_conflict *c, struct bytes value, json_t *source)
 {
     DEFER(buf_fini) struct buf masked = {0};
     const bool                 is_address = c->mask == MASK_ADDRESS;
@@ -33,12 +39,21 @@ enum gz_err data_conflict_add_source_value(struct data_conflict *c, struct bytes
     return buf_add(&c->message, buf_bytes(&masked));
 }
 
+enum gz_err data_conflict_add_source_value(struct data_conflict *c, struct bytes value,
+                                           json_t *source)
+{
+    TRY(show_source_value(c, value, source));
+    TRY(mask_add(c->mask, value, &c->facts));
+    return buf_add_str(&c->facts, "\t");
+}
+
 enum gz_err data_conflict_add_amount(struct data_conflict *c, int64_t fen, json_t *source)
 {
     char text[32];
     (void)snprintf(text, sizeof text, "%s%lld.%02lld元", fen < 0 ? "-" : "", llabs(fen) / 100,
                    llabs(fen) % 100);
-    return data_conflict_add_source_value(c, bytes_str(text), source);
+    TRY(show_source_value(c, bytes_str(text), source));
+    return buf_addf(&c->facts, "%lld\t", (long long)fen);
 }
 
 enum gz_err data_conflict_add_to_screening(struct screening_results *out, struct data_conflict *c,
@@ -50,7 +65,8 @@ enum gz_err data_conflict_add_to_screening(struct screening_results *out, struct
     struct screening_result *finding = screening_results_last_added(out);
     if (c->is_warning_only) screening_result_make_warning(out, finding);
     finding->values = json_incref(c->values);
-    return GZ_OK;
+    finding->facts = pool_copy_string(&out->pool, buf_bytes(&c->facts));
+    return pool_check_for_failed_allocation(&out->pool);
 }
 
 const char conflict_outdated_remedy[] = "存证记录已更正，起诉状采用更正后的内容；请通知该系统改正";

@@ -13,6 +13,7 @@ struct data_conflict {
     enum mask  mask;
     /* The message about the conflict. The caller starts it by naming what differs. */
     struct buf message;
+    struct buf facts; /* as in struct screening_result */
     /* The conflicting values as [{"value","source"}]; NULL until one is added. */
     json_t    *values;
     struct buf first_masked; /* The masked value from the first system compared. */
@@ -21,6 +22,9 @@ struct data_conflict {
 };
 void data_conflict_fini(struct data_conflict *c); /* Frees the conflict. Use with DEFER. */
 
+/* Notes what the conflict is about, such as a field's key, a note's number or a day. Whatever the
+ * message names besides the values belongs here too. */
+enum gz_err data_conflict_add_fact(struct data_conflict *c, struct bytes fact);
 /* Adds one source's value to the conflict; an empty value means that the source has none. Takes
  * ownership of `source`. The value is masked. An address stays out of the message, and the web UI
  * gets it in full, because staff must choose the right one. */

@@ -82,12 +82,14 @@ static enum mask mask_for_party_name(const struct party_comparison_context *x,
     return is_firm ? MASK_NONE : MASK_NAME;
 }
 
+/* The name begins the message. */
 static enum gz_err add_masked_party_name(const struct party_comparison_context *x,
                                          const struct voucher_record           *party,
                                          struct data_conflict                  *c)
 {
-    return mask_add(mask_for_party_name(x, party), loan_field_value(x->f, party, "name"),
-                    &c->message);
+    TRY(mask_add(mask_for_party_name(x, party), loan_field_value(x->f, party, "name"),
+                 &c->message));
+    return data_conflict_add_fact(c, buf_bytes(&c->message));
 }
 
 static const struct party_field_comparison_rule {
@@ -188,6 +190,7 @@ static enum gz_err compare_party_field(const struct party_comparison_context    
             c->mask == MASK_ADDRESS ? is_same_address : is_same_collected_value);
         if (found.values == NULL) {
             TRY(add_masked_party_name(x, party, &found));
+            TRY(data_conflict_add_fact(&found, bytes_str(c->record_field)));
             TRY(buf_add_all(&found.message, "的", c->label, "不一致"));
             TRY(data_conflict_add_source_value(&found, recorded,
                                                describe_record_as_source_of_value(x->f, party)));

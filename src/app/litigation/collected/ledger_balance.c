@@ -122,6 +122,7 @@ static enum gz_err report_principal(const struct loan_facts *f, const struct led
         .is_warning_only = b->verdict == LEDGER_IS_HIGHER,
         .mask = MASK_NONE};
     char day[DATE_TEXT_SIZE];
+    TRY(data_conflict_add_fact(&c, bytes_str(date_encode(b->day, day))));
     TRY(buf_add_all(&c.message, date_encode(b->day, day), "的本金余额不一致"));
     TRY(data_conflict_add_amount(&c, b->own_principal, source_of_claim(f)));
     TRY(data_conflict_add_amount(&c, b->principal,

@@ -112,10 +112,11 @@ static json_t *source_in_ledger(const struct comparison *x)
     return origin_of_robot_or_scan_values_json(collected_first_item_of_type(x->cards, CARD_LOAN));
 }
 
-static enum gz_err name_subject(const struct comparison *x, struct buf *out)
+static enum gz_err name_subject(const struct comparison *x, struct data_conflict *c)
 {
-    TRY(buf_add_str(out, x->note.n > 0 ? "借据" : "该笔贷款"));
-    return buf_add(out, x->note);
+    TRY(data_conflict_add_fact(c, x->note));
+    TRY(buf_add_str(&c->message, x->note.n > 0 ? "借据" : "该笔贷款"));
+    return buf_add(&c->message, x->note);
 }
 
 /* Without these repayments or reversals the suit would claim too much or too little. */
@@ -123,7 +124,7 @@ static enum gz_err report_unrecorded(const struct comparison *x, int64_t fen)
 {
     DEFER(data_conflict_fini) struct data_conflict c = {.id = SCREENING_CONFLICT_REPAYMENT,
                                                         .mask = MASK_NONE};
-    TRY(name_subject(x, &c.message));
+    TRY(name_subject(x, &c));
     TRY(buf_add_str(&c.message, "有新的还款或冲正尚未存证"));
     TRY(data_conflict_add_source_value(&c, (struct bytes){0}, source_in_records(x)));
     TRY(data_conflict_add_amount(&c, fen, source_in_ledger(x)));
@@ -141,7 +142,8 @@ static enum gz_err compare_up_to(const struct comparison *x, int32_t until)
     const int64_t own = sum_in_records(x, until).fen, read = sum_in_ledger(x, until).fen;
     char          day[DATE_TEXT_SIZE];
     if (own == read) return GZ_OK;
-    TRY(name_subject(x, &c.message));
+    TRY(name_subject(x, &c));
+    TRY(data_conflict_add_fact(&c, bytes_str(date_encode(date_of_days(until), day))));
     TRY(buf_add_all(&c.message, "到", date_encode(date_of_days(until), day), "为止的还款不一致"));
     TRY(data_conflict_add_amount(&c, own, source_in_records(x)));
     TRY(data_conflict_add_amount(&c, read, source_in_ledger(x)));

@@ -106,9 +106,10 @@ static enum gz_err add_expired_right_screening_result(
     const struct right_expiry_screening_rule *rule, struct expiry_deadlines_for_one_party rows,
     json_t *guarantor, struct screening_results *f)
 {
-    DEFER(wiped_buf_fini) struct buf day = {0}, notes = {0}, other = {0};
+    DEFER(wiped_buf_fini) struct buf day = {0}, notes = {0}, other = {0}, facts = {0};
     const struct date                latest = rows.first_deadline->latest;
     const struct date end = rule->state == DEADLINE_EXPIRED ? latest : rows.first_deadline->last;
+    char              end_text[DATE_TEXT_SIZE];
     TRY(buf_add_str(&day, date_in_chinese(end).text));
     TRY(buf_add_all(&notes, "借据", rows.first_deadline->note));
     if (rows.other_notes_n > 0) TRY(buf_addf(&notes, "，另有%zu笔借据", rows.other_notes_n));
@@ -118,9 +119,11 @@ static enum gz_err add_expired_right_screening_result(
         bytes_str(guarantor != NULL ? json_string_value(guarantor) : "借款人"), buf_bytes(&day),
         buf_bytes(&notes), buf_bytes(&other)};
     TRY(screening_results_add(f, rule->result_code, fill));
-    if (guarantor == NULL) return GZ_OK;
+    TRY(buf_addf(&facts, "%s\t%s\t%zu\t%s\t", rows.first_deadline->party, rows.first_deadline->note,
+                 rows.other_notes_n, date_encode(end, end_text)));
     struct screening_result *one = screening_results_last_added(f);
-    one->guarantor = one->party = pool_copy_string(&f->pool, fill[0]);
+    one->facts = pool_copy_string(&f->pool, buf_bytes(&facts));
+    if (guarantor != NULL) one->guarantor = one->party = pool_copy_string(&f->pool, fill[0]);
     return pool_check_for_failed_allocation(&f->pool);
 }
 

@@ -59,8 +59,10 @@ enum gz_err draft_conflicts_find(const struct litigation_context *l, struct load
             continue;
         DEFER(json_unref) json_t *row = screening_result_json(one);
         TRY(row == NULL ? GZ_MEMORY : screening_results_add_stored(findings, row));
+        screening_results_last_added(findings)->facts =
+            pool_copy_string(&findings->pool, bytes_str(one->facts));
         findings->warnings_n--; /* A stored result is counted as a warning. */
         findings->blocking_n++;
     }
-    return GZ_OK;
+    return pool_check_for_failed_allocation(&findings->pool);
 }

@@ -22,12 +22,12 @@ enum { MARK_BYTES = 8 };
 
 static const struct {
     enum filing_staff_task task;
-    const char            *title;
+    const char            *code, *title;
 } holds[] = {
-#define SUIT_HOLD_ROW(constant, task, title) {FILING_TASK_##task, title},
+#define SUIT_HOLD_ROW(constant, task, title) {FILING_TASK_##task, #constant, title},
     SUIT_HOLDS(SUIT_HOLD_ROW)
 #undef SUIT_HOLD_ROW
-        {FILING_TASK_NONE, ""}};
+        {FILING_TASK_NONE, "", ""}};
 
 const char *suit_hold_title(enum suit_hold hold)
 {
@@ -43,7 +43,10 @@ void suit_gate_fini(struct suit_gate *g)
 {
     screening_results_fini(&g->findings);
     suit_changes_fini(&g->changes);
-    for (size_t i = 0; i < COUNT_OF(g->reasons); i++) wiped_buf_fini(&g->reasons[i]);
+    for (size_t i = 0; i < COUNT_OF(g->reasons); i++) {
+        wiped_buf_fini(&g->reasons[i]);
+        wiped_buf_fini(&g->facts[i]);
+    }
 }
 
 /* --- the rules -------------------------------------------------------------------------------- */
@@ -107,25 +110,33 @@ enum suit_hold suit_gate_hold(const struct suit_gate *g, enum suit_way way)
 /* --- what the audit log remembers ------------------------------------------------------------- */
 
 /* An entry's detail begins with its mark: the suit's reference and, for a release, a digest of the
- * version and of the hold's reason. */
+ * version and of the hold. */
 struct audit_mark {
     const char *action;
     char        text[FILING_REFERENCE_MAX + 2 * MARK_BYTES + 2];
     bool        is_found;
 };
 
-static enum gz_err mark_release(const struct suit *s, const struct buf *hold_reason,
+static enum gz_err mark_version(const struct suit *s, const char *code, const struct buf *about,
                                 struct audit_mark *out)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     char                             digest[2 * MARK_BYTES + 1];
     TRY(buf_add(&text, BYTES_OF(s->content_hash.b)));
-    TRY(buf_add(&text, buf_bytes(hold_reason)));
+    TRY(buf_add_str(&text, code));
+    TRY(buf_add(&text, buf_bytes(about)));
     const struct hash h = hash_of(SUITE_GM, buf_bytes(&text));
     text_to_hex((struct bytes){h.b, MARK_BYTES}, digest);
     *out = (struct audit_mark){.action = SUIT_RELEASED_ACTION};
     (void)snprintf(out->text, sizeof out->text, "%s %s", s->reference, digest);
     return GZ_OK;
+}
+
+/* The mark takes the hold's code and facts, so a new wording of its reason ends no release. */
+static enum gz_err mark_release(const struct suit *s, const struct suit_gate *g,
+                                enum suit_hold hold, struct audit_mark *out)
+{
+    return mark_version(s, holds[hold].code, &g->facts[hold], out);
 }
 
 static enum gz_err match_mark(void *ctx, int64_t, const struct audit *a)
@@ -141,6 +152,17 @@ static enum gz_err find_mark(const struct loaded_suit *s, struct audit_mark *mar
     struct matter m;
     TRY(matter_get_id(s->db, s->row->matter_id, &m));
     return audit_list_matter(s->db, bytes_str(m.handle), match_mark, mark);
+}
+
+/* The audit log cannot be rewritten, and its older releases are marked by the reason's sentence. */
+static enum gz_err find_release(const struct loaded_suit *s, const struct suit_gate *g,
+                                enum suit_hold hold, struct audit_mark *out)
+{
+    TRY(mark_release(s->row, g, hold, out));
+    TRY(find_mark(s, out));
+    if (out->is_found) return GZ_OK;
+    TRY(mark_version(s->row, "", &g->reasons[hold], out));
+    return find_mark(s, out);
 }
 
 static enum gz_err add_audit_entry(struct db *db, int64_t matter_id, struct audit entry)
@@ -171,8 +193,7 @@ static enum gz_err find_why_lifted(const struct loaded_suit *s, const struct sui
                                    enum suit_hold hold, const char **out)
 {
     struct audit_mark released, untaken = {.action = SUIT_UNTAKEN_ACTION};
-    TRY(mark_release(s->row, &g->reasons[hold], &released));
-    TRY(find_mark(s, &released));
+    TRY(find_release(s, g, hold, &released));
     if (released.is_found) *out = "期限将满，复核人已准许提交";
     if (released.is_found || (hold != SUIT_HOLD_CONFLICT && hold != SUIT_HOLD_STOPPED))
         return GZ_OK;
@@ -224,8 +245,13 @@ static enum gz_err find_outdated(const struct litigation_context *l, struct load
 static enum gz_err explain_findings(const struct loaded_suit *s, enum suit_hold hold,
                                     const char *remedy, struct suit_gate *g)
 {
-    POOL_EACH(f, g->findings)
-        if (hold_of_finding(f) == hold) TRY(buf_add_all(&g->reasons[hold], f->reason, "。"));
+    POOL_EACH(f, g->findings) {
+        if (hold_of_finding(f) != hold) continue;
+        TRY(buf_add_all(&g->reasons[hold], f->reason, "。"));
+        /* A finding that was stored with the draft has no facts, but keeps its wording. */
+        TRY(buf_add_all(&g->facts[hold], "\n", screening_finding_definition_of(f->id)->code, "\t",
+                        f->facts[0] != 0 ? f->facts : f->reason));
+    }
     if (g->reasons[hold].n > 0) TRY(buf_add_str(&g->reasons[hold], remedy));
     return lift_hold_if_allowed(s, hold, g);
 }
@@ -244,7 +270,7 @@ static enum gz_err find_holds_of_screening(const struct litigation_context *l,
                             "请核对后更正或重新采集；存证记录无误的，说明理由后重新起草", g);
 }
 
-/* The reason names the import, so that a release does not extend to the next one. */
+/* The facts name the import, so that a release does not extend to the next one. */
 static enum gz_err find_importing(const struct loaded_suit *s, struct suit_gate *g)
 {
     int64_t import_id;
@@ -253,6 +279,7 @@ static enum gz_err find_importing(const struct loaded_suit *s, struct suit_gate 
     TRY(buf_addf(&g->reasons[SUIT_HOLD_IMPORTING],
                  "第 %lld 批台账正在导入，导入后才能确定该笔贷款有无新的余额：请稍后再试",
                  (long long)import_id));
+    TRY(buf_addf(&g->facts[SUIT_HOLD_IMPORTING], "\n%lld", (long long)import_id));
     return lift_hold_if_allowed(s, SUIT_HOLD_IMPORTING, g);
 }
 
@@ -269,6 +296,7 @@ static enum gz_err find_holds_of_sheets(const struct litigation_context *l,
     TRY(buf_add_all(&g->reasons[SUIT_HOLD_LACKING], "贷款或其中的借据没有新的余额（最近的表为 ",
                     date_encode(date_of_days(lacking.file_day), day),
                     "）：请先在案件页核实是否已结清"));
+    TRY(buf_add_all(&g->facts[SUIT_HOLD_LACKING], "\n", day));
     return lift_hold_if_allowed(s, SUIT_HOLD_LACKING, g);
 }
 
@@ -367,7 +395,7 @@ enum gz_err suit_gate_release(const struct litigation_context *l, const struct a
         DEFER(buf_fini) struct buf detail = {0};
         struct audit_mark          mark;
         if (g.reasons[hold].n == 0) continue;
-        TRY(mark_release(s, &g.reasons[hold], &mark));
+        TRY(mark_release(s, &g, hold, &mark));
         TRY(buf_add_all(&detail, mark.text, " ", suit_hold_title(hold), "："));
         TRY(buf_add(&detail, reason));
         TRY(add_audit_entry(l->db, s->matter_id,

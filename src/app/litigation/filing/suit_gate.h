@@ -19,7 +19,8 @@
 
 /* The causes of a hold, in the order in which they are told: X(constant, the task of a filing that
  * waits for it, title). Only a new draft ends OUTDATED, so no filing waits for that. During
- * IMPORTING, a loan has no new balance yet, so a filing waits as it does for LACKING. */
+ * IMPORTING, a loan has no new balance yet, so a filing waits as it does for LACKING. Stored
+ * releases depend on the constants' names. */
 #define SUIT_HOLDS(X)                                                                              \
     X(OUTDATED, NONE, "起草后记录有变更")                                                          \
     X(EXPIRED, HELD_EXPIRED, "诉讼时效或保证期间已届满")                                           \
@@ -51,7 +52,8 @@ struct suit_gate {
     struct screening_results findings; /* the draft's results, as suit_gate_rescreen gives them */
     struct suit_changes      changes;  /* the loan's changes since the draft */
     struct buf               reasons[SUIT_HOLD_NONE]; /* cause and remedy; empty: no such hold */
-    bool                     is_version_at_court;     /* a court has this version, or may have it */
+    struct buf               facts[SUIT_HOLD_NONE]; /* what each reason says, without its wording */
+    bool                     is_version_at_court;   /* a court has this version, or may have it */
 };
 void suit_gate_fini(struct suit_gate *g); /* Use with DEFER. */
 
@@ -80,7 +82,7 @@ enum gz_err suit_gate_rescreen(const struct litigation_context *l, struct loaded
  * of the loan's rights is about to end. */
 bool        suit_gate_may_release(const struct litigation_context *l, const struct suit *s,
                                   const struct suit_gate *g);
-/* Releases this version from its present holds. A hold whose reason changes is a new one. The
+/* Releases this version from its present holds. A hold whose facts change is a new one. The
  * caller has checked the reviewer. `reason` goes to the audit log, so it must name nobody.
  * GZ_CONFLICT, with *why: there is nothing that may be released. */
 enum gz_err suit_gate_release(const struct litigation_context *l, const struct account *by,
