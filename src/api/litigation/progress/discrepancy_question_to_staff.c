@@ -113,8 +113,7 @@ json_t *actions_to_resolve_discrepancy_json(const struct deadline_action_context
         is_awaited ? NULL : loan_deadlines_find_manual_entry(o->loan, check->record);
     json_t *acts = entry != NULL ? actions_on_manually_entered_event_json(o, entry) : json_array();
     struct ui_action_button answer = wordings[check->kind].resolving_action;
-    if (entry == NULL &&
-        loan_history_suit_by_reference(o->loan->history, check->suit)->judgment_json != NULL) {
+    if (entry == NULL && loan_history_suit_by_reference(o->loan->history, check->suit)->is_judged) {
         DEFER(json_unref) json_t     *to = json_sprintf("/suits/%s?view=course", check->suit);
         const struct ui_action_button link = {"course", .name = "查看判项和回款",
                                               .link_path = json_string_value(to)};

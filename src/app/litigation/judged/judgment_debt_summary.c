@@ -325,7 +325,7 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
 {
     const struct suit_decision_summary j = suit_summarise_decision(history, s->row->reference);
     const struct suit_in_history *suit = loan_history_suit_by_reference(history, s->row->reference);
-    if (!j.is_decided && suit->judgment_json == NULL) return GZ_MISSING;
+    if (!j.is_decided && !suit->is_judged) return GZ_MISSING;
     *out = (struct judgment_debt_summary){
         .suit = suit,
         .day = day,

@@ -86,8 +86,7 @@ static enum gz_err print_recovered_payments_section(const void *ctx, struct writ
     TRY(loan_history_read(loan->l, loan->loan_id, loan->today, &history));
     POOL_EACH(suit, history->suits) {
         is_decided |= suit->part != NULL || suit_has_known_decision(history, suit->reference);
-        if (suit->judgment_json != NULL)
-            TRY(print_recovered_payments_of_suit(w, suit, loan->today));
+        if (suit->is_judged) TRY(print_recovered_payments_of_suit(w, suit, loan->today));
     }
     return is_decided ? write_current_debt(w, history, loan->today) : GZ_OK;
 }

@@ -40,6 +40,8 @@ static enum debt_stop_cause stop_of(struct judged_desk *d)
     read_debt(d);
     DEFER(json_unref) json_t *kept = loan_history_encode(d->history);
     assert_ok(loan_history_decode(kept, &cached));
+    DEFER(json_unref) json_t *again = loan_history_encode(cached);
+    assert_true(json_equal(kept, again));
     assert_ok(stopped_debt_provisional(cached, (struct debt_suit_and_party_filter){0}, cached->day,
                                        &debt));
     assert_int_equal(debt.sums.total, d->debt.owed.total);
@@ -97,11 +99,13 @@ static void a_paid_case_keeps_a_match_that_is_doubtful_today(void **state)
     PAY("07-04", "110000");
     answer(&d, mark_repayment_duplicate);
     read_debt(&d);
-    DEFER(json_unref) json_t *matched = json_deep_copy(d.history->suits.all->judgment_json);
+    DEFER(loan_history_free) struct loan_history *matched = NULL;
+    DEFER(json_unref) json_t                     *kept = loan_history_encode(d.history);
+    assert_ok(loan_history_decode(kept, &matched));
     TAKE_BACK;
     assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.recovered == 12500000);
     struct suit_in_history *suit = d.history->suits.all;
-    json_object_set(suit->judgment_json, "came_in", json_object_get(matched, "came_in"));
+    suit->received_payments = matched->suits.all->received_payments;
     suit->paid_on = day_of_text("2025-07-04");
     cache_history(&d);
     run_upgrade_step(&d);

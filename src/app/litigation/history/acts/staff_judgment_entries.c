@@ -126,6 +126,16 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
     return e;
 }
 
+struct judgment_entries judgment_entries_decode(const json_t *stored, struct memory_pool *pool)
+{
+    struct judgment_entries entries = {0};
+    JSON_EACH(one, stored) {
+        const struct judgment_entry entry = judgment_entry_decode(one, pool);
+        POOL_APPEND(pool, entries, &entry);
+    }
+    return entries;
+}
+
 static bool is_current_operative_part(const json_t *stored)
 {
     return json_member_is(stored, "event", "part") && is_in_force(stored);

@@ -54,8 +54,9 @@ struct judgment_entry_authorship {
 };
 /* One decoded entry that staff have made about a decided suit. An absent text is "". */
 struct judgment_entry {
-    enum judgment_entry_kind         kind;
-    bool                             is_in_force, has_scan, is_revoked;
+    enum judgment_entry_kind kind;
+    bool                     is_in_force, has_scan, is_revoked;
+    bool is_void; /* The court has struck or contradicted its decision, so it is not in force. */
     const char                      *record, *related_record, *court_file_digest;
     const char                      *answered_stops; /* keys (debt_stop.h), separated by spaces */
     struct judgment_entry_authorship entered, revoked;
@@ -85,6 +86,13 @@ static inline bool    judgment_entry_is_in_force(const struct judgment_entry *e,
 {
     return e->is_in_force && e->kind == kind;
 }
+
+struct judgment_entries {
+    struct judgment_entry *all; /* oldest first */
+    size_t                 n;
+};
+/* Decodes an array of stored entries, whose texts the result borrows. */
+struct judgment_entries judgment_entries_decode(const json_t *stored, struct memory_pool *pool);
 
 /* Returns what staff have entered about the suit's judgment as a new JSON array, oldest first. */
 json_t *judgment_entries_of_suit(const struct loan_facts *f, const char *suit);

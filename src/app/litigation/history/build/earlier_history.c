@@ -31,12 +31,11 @@ static struct identifier_list list_new_records(const struct loan_facts *f, uint6
 static void copy_payments(const struct suit_in_history *old, struct upgrade_mark *mark,
                           struct memory_pool *pool)
 {
-    JSON_EACH(row, json_object_get(old->judgment_json, "came_in")) {
-        struct marked_payment m = {pool_copy_string(pool, json_member_bytes(row, "record")),
-                                   .share = money_fen(json_member_money(row, "amount"))};
-        JSON_EACH(booking, json_object_get(row, "booked")) {
-            const struct bytes id =
-                bytes_str(pool_copy_string(pool, json_member_bytes(booking, "record")));
+    POOL_EACH(paid, old->received_payments) {
+        struct marked_payment m = {pool_copy_string(pool, bytes_str(paid->record)),
+                                   .share = paid->amount};
+        POOL_EACH(booking, paid->matching_repayments) {
+            const struct bytes id = bytes_str(pool_copy_string(pool, bytes_str(booking->record)));
             POOL_APPEND(pool, m.bookings, &id);
         }
         POOL_APPEND(pool, mark->payments, &m);
@@ -160,23 +159,18 @@ static bool has_new_payment(const struct suit_in_history *suit, const struct sui
     return false;
 }
 
-/* The history does not have the suit's entries and payments yet, since both depend on the mark. */
+/* The history does not have the suit's payments yet, since they depend on the mark. */
 static enum gz_err drop_mark_if_ended(struct suit_repayment_filter  scope,
-                                      const struct suit_in_history *old, struct upgrade_mark *mark)
+                                      const struct suit_in_history *old,
+                                      struct suit_in_history       *suit)
 {
     DEFER(pool_fini) struct memory_pool scratch = {0};
-    DEFER(json_unref) json_t *entries = judgment_entries_of_suit(scope.facts, old->reference);
-    struct suit_in_history    today = {.upgrade = *mark};
-    if (entries == NULL) return GZ_MEMORY;
-    JSON_EACH(stored, entries) {
-        const struct judgment_entry e = judgment_entry_decode(stored, &scratch);
-        POOL_APPEND(&scratch, today.entries, &e);
-    }
+    struct suit_in_history today = {.entries = suit->entries, .upgrade = suit->upgrade};
     scope.since_day = 0;
     suit_collect_received_money(&scope, &today, &scratch);
-    if (has_changed_entry(&today, old) || has_new_payment(&today, old) ||
-        has_new_reversal(mark, &scope))
-        *mark = (struct upgrade_mark){0};
+    if (has_changed_entry(suit, old) || has_new_payment(&today, old) ||
+        has_new_reversal(&suit->upgrade, &scope))
+        suit->upgrade = (struct upgrade_mark){0};
     return pool_check_for_failed_allocation(&scratch);
 }
 
@@ -197,13 +191,12 @@ enum gz_err upgrade_mark_add_to_history(const struct loan_sources *s, struct loa
     POOL_EACH(suit, h->suits) {
         const struct suit_in_history *old =
             loan_history_suit_by_reference(earlier, suit->reference);
-        if (old->judgment_json == NULL) continue;
+        if (!old->is_judged) continue;
         suit->upgrade = take_mark(earlier, old, &h->pool);
         suit->upgrade.new_records = new_records;
         if (new_records.n == 0) continue;
         TRY(drop_mark_if_ended(
-            suit_repayment_filter_build(s->facts, s->calculation, h, suit->reference), old,
-            &suit->upgrade));
+            suit_repayment_filter_build(s->facts, s->calculation, h, suit->reference), old, suit));
     }
     return GZ_OK;
 }

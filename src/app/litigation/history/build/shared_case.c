@@ -99,7 +99,7 @@ static bool does_step_cover_loan(const struct case_step *step, const struct case
 {
     const struct loan_event *e = &step->event;
     const int32_t            running = running_application_day(h, loan->reference, e);
-    if (source == loan || loan->suit->judgment_json == NULL) return false;
+    if (source == loan || !loan->suit->is_judged) return false;
     if (!shared_case_has_common_party(source, loan)) return false;
     if (step->entered_ms <= source->since_ms || step->entered_ms <= loan->since_ms) return false;
     if (has_own_step(&h->events, loan->reference, e) ||

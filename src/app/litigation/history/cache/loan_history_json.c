@@ -3,11 +3,15 @@
 #include <string.h>
 
 #include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/debt/filed_claim.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/debt/suit_fees.h"
 #include "app/litigation/history/settle/judgments.h"
 #include "app/litigation/history/state/case_property.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/history/state/member_json.h"
+#include "app/operative_part_json.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/judged/debt_restart.h"
@@ -207,10 +211,74 @@ static const struct json_field_to_member_mapping adjustment_members[] = {
         (failed) |= json_object_set_new(json, #list, items);                                       \
     }
 
+static json_t *encode_claim(const struct continued_claim *c)
+{
+    return JSON_OBJECT_OF(PUT("notes", sued_notes_encode(c->notes)),
+                          PUT("still_bearing", dated_amounts_encode(c->still_bearing)),
+                          PUT("ceiling", c->ceiling), PUT("compounding_max", c->compounding_max),
+                          PUT("has_compound", c->has_compound), PUT("is_fixed", c->is_rate_fixed),
+                          PUT("is_overdue_only", c->is_overdue_only));
+}
+
+static json_t *encode_payments(struct received_payment_list list)
+{
+    DEFER(json_unref) json_t *rows = received_payment_list_encode(list);
+    for (size_t i = 0; i < list.n; i++) {
+        const struct payment_target *t = &list.all[i].target;
+        if (json_put(json_array_get(rows, i), "place", json_integer(list.all[i].place)) != GZ_OK)
+            return NULL;
+        if (t->note != NULL && json_put(json_array_get(rows, i), "target",
+                                        json_pack("[sIIII]", t->note, (json_int_t)t->principal,
+                                                  (json_int_t)t->interest, (json_int_t)t->penalty,
+                                                  (json_int_t)t->compound)) != GZ_OK)
+            return NULL;
+    }
+    return json_incref(rows);
+}
+
+static json_t *encode_entries(struct judgment_entries entries)
+{
+    DEFER(json_unref) json_t *rows = json_array();
+    POOL_EACH(e, entries) {
+        json_t *row = json_deep_copy(e->stored);
+        if (json_array_append_new(rows, row) != 0) return NULL;
+        if (e->is_void && json_put(row, "state", json_string("replaced")) != GZ_OK) return NULL;
+    }
+    return json_incref(rows);
+}
+
+/* Each word is followed by a space. */
+static json_t *encode_words(struct identifier_list words)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    POOL_EACH(word, words)
+        if (buf_add(&text, *word) != GZ_OK || buf_add_byte(&text, ' ') != GZ_OK) return NULL;
+    return json_stringn((const char *)text.p, text.n);
+}
+
+static json_t *encode_judgment(const struct suit_in_history *s)
+{
+    DEFER(json_unref) json_t     *json = json_object();
+    const struct identifier_list  before = s->balances_before_decision,
+                                  beside = s->balances_beside_orders;
+    const struct continued_claim *claim = s->judged.contract.claim;
+    int failed = json_object_set_new(json, "entries", encode_entries(s->entries));
+#define SET_IF(is_present, key, value)                                                             \
+    if (is_present) failed |= json_object_set_new(json, key, value)
+    SET_IF(before.n > 0, "balances_before_decision", encode_words(before));
+    SET_IF(beside.n > 0, "balances_beside_orders", encode_words(beside));
+    SET_IF(s->is_paper_unstated, "unstated", json_string("paper"));
+    SET_IF(s->waived_fen > 0, "remitted", json_of_money(money_of_fen(s->waived_fen)));
+    SET_IF(claim != NULL, "continued_claim", encode_claim(claim));
+#undef SET_IF
+    failed |= json_object_set_new(json, "came_in", encode_payments(s->received_payments));
+    return failed == 0 ? json_incref(json) : NULL;
+}
+
 static json_t *encode_suit(const struct suit_in_history *s)
 {
-    DEFER(json_unref) json_t *json = json_pack("{s:O*}", "judged", s->judgment_json);
-    int                       failed = 0;
+    DEFER(json_unref) json_t *json = json_object();
+    int failed = s->is_judged ? json_object_set_new(json, "judged", encode_judgment(s)) : 0;
     ENCODE_LIST(s, receipts, receipt_members, json, failed);
     ENCODE_LIST(&s->fee_entered, payments, payment_members, json, failed);
     ENCODE_LIST(&s->fee_entered, overpayments, payment_members, json, failed);
@@ -278,6 +346,86 @@ static void decode_events(const json_t *list, struct loan_event_list *out)
         POOL_APPEND(&(h)->pool, (of)->list, &item);                                                \
     }
 
+static struct continued_claim *decode_claim(const json_t *cached, struct memory_pool *pool)
+{
+    struct continued_claim *c = pool_alloc(pool, sizeof *c);
+    if (c == NULL) return NULL;
+    *c = (struct continued_claim){sued_notes_decode(json_object_get(cached, "notes"), pool),
+                                  .ceiling = json_member_int(cached, "ceiling"),
+                                  .compounding_max = json_member_int(cached, "compounding_max"),
+                                  .has_compound = json_member_bool(cached, "has_compound"),
+                                  .is_rate_fixed = json_member_bool(cached, "is_fixed"),
+                                  .is_overdue_only = json_member_bool(cached, "is_overdue_only")};
+    (void)dated_amounts_decode(json_object_get(cached, "still_bearing"), pool, &c->still_bearing);
+    return c->notes.n == 0 ? NULL : c;
+}
+
+/* A row of "booked" has only a payment's day, amount and record. */
+static struct received_payment decode_payment(const json_t *row, struct memory_pool *pool)
+{
+    const json_t *t = json_object_get(row, "target"), *booked = json_object_get(row, "booked");
+    struct received_payment m = {json_member_date(row, "on"),
+                                 money_fen(json_member_money(row, "amount")),
+                                 .transaction_no = "",
+                                 .is_staff_entered_transfer = booked != NULL,
+                                 .has_scan = json_object_get(row, "scan") != NULL,
+                                 .seized_on = json_member_date(row, "seized_on"),
+                                 .booked_on = json_member_date(row, "booked_on"),
+                                 .principal = money_fen(json_member_money(row, "principal")),
+                                 .place = (enum payment_place)json_member_int(row, "place"),
+                                 .target = {NULL, json_integer_value(json_array_get(t, 1)),
+                                            json_integer_value(json_array_get(t, 2)),
+                                            json_integer_value(json_array_get(t, 3)),
+                                            json_integer_value(json_array_get(t, 4))}};
+    const struct {
+        const char *key, **text;
+    } texts[] = {{"way", &m.channel},
+                 {"by", &m.payer},
+                 {"record", &m.record},
+                 {"apart", &m.not_duplicate_record}};
+    for (size_t i = 0; i < COUNT_OF(texts); i++)
+        *texts[i].text = pool_copy_string(pool, json_member_bytes(row, texts[i].key));
+    if (json_is_string(json_array_get(t, 0)))
+        m.target.note = pool_copy_string(pool, json_string_bytes(json_array_get(t, 0)));
+    JSON_EACH(one, booked) {
+        const struct received_payment share = decode_payment(one, pool);
+        POOL_APPEND(pool, m.matching_repayments, &share);
+    }
+    return m;
+}
+
+static struct identifier_list decode_words(const json_t *from, const char *key,
+                                           struct memory_pool *pool)
+{
+    struct identifier_list words = {0};
+    for (struct bytes rest = json_member_bytes(from, key); rest.n > 0;) {
+        const size_t       end = bytes_find(rest, ' ');
+        const struct bytes word = bytes_str(pool_copy_string(pool, bytes_slice(rest, 0, end)));
+        POOL_APPEND(pool, words, &word);
+        rest = bytes_slice(rest, end < rest.n ? end + 1 : end, rest.n);
+    }
+    return words;
+}
+
+/* `cached` is NULL for a suit that is not judged. */
+static void decode_judgment(const json_t *cached, struct loan_history *h,
+                            struct suit_in_history *suit)
+{
+    const json_t *claim = json_object_get(cached, "continued_claim");
+    suit->is_judged = cached != NULL;
+    suit->stored_entries = json_incref(json_object_get(cached, "entries"));
+    suit->entries = judgment_entries_decode(suit->stored_entries, &h->pool);
+    suit->balances_before_decision = decode_words(cached, "balances_before_decision", &h->pool);
+    suit->balances_beside_orders = decode_words(cached, "balances_beside_orders", &h->pool);
+    suit->is_paper_unstated = json_member_is(cached, "unstated", "paper");
+    suit->waived_fen = money_fen(json_member_money(cached, "remitted"));
+    JSON_EACH(row, json_object_get(cached, "came_in")) {
+        const struct received_payment m = decode_payment(row, &h->pool);
+        POOL_APPEND(&h->pool, suit->received_payments, &m);
+    }
+    judgments_restore_suit(h, suit, claim == NULL ? NULL : decode_claim(claim, &h->pool));
+}
+
 static void decode_cached_suit(const json_t *cached, struct loan_history *h,
                                struct suit_in_history *suit)
 {
@@ -295,8 +443,7 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
     DECODE_LIST(h, &suit->fee_noticed, notices, notice_members, cached);
     DECODE_LIST(h, &suit->judged.ledger, bookings_out, payment_members, cached);
     DECODE_LIST(h, &suit->judged.ledger, waivers, payment_members, cached);
-    suit->judgment_json = json_incref(json_object_get(cached, "judged"));
-    restore_judgment_details_from_json(h, suit);
+    decode_judgment(json_object_get(cached, "judged"), h, suit);
     DECODE_LIST(h, &suit->judged, stops, stop_members, cached);
     DECODE_LIST(h, &suit->totals, book_falls, payment_members, cached);
     DECODE_LIST(h, &suit->totals.ledger, rises, payment_members, cached);

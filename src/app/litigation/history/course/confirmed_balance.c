@@ -139,7 +139,7 @@ bool confirmed_balance_counts_without_decision(const struct loan_history    *h,
 bool confirmed_balance_is_beside_orders(const struct suit_in_history *suit,
                                         const struct judgment_entry  *balance)
 {
-    return suit_judgment_notes(suit, NOTED_BESIDE_ORDERS, balance->record);
+    return identifier_list_contains(suit->balances_beside_orders, bytes_str(balance->record));
 }
 
 const char *confirmed_balance_delay_label(const struct confirmed_balance *b)

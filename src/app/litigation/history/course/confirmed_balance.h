@@ -4,8 +4,6 @@
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/state/history.h"
 
-#define NOTED_BESIDE_ORDERS "balances_beside_orders"
-
 /* The record's field and the label of each component. Records store the other labels too. */
 extern const struct balance_component {
     const char *key, *label;

@@ -104,11 +104,6 @@ struct suit_decision_summary suit_summarise_decision(const struct loan_history *
     return j;
 }
 
-bool suit_judgment_notes(const struct suit_in_history *suit, const char *list, const char *word)
-{
-    return spaced_list_contains_word(json_member_bytes(suit->judgment_json, list), bytes_str(word));
-}
-
 bool suit_appeal_is_pending(const struct loan_history *history, const char *suit)
 {
     return suit_judgment_is_appealed(history, suit) && !suit_appeals_are_withdrawn(history, suit) &&
@@ -243,8 +238,8 @@ const char *decision_paper_name(const struct loan_history *h, const char *suit)
     if (own->part != NULL && !own->part->is_stand_in)
         return decided_by_labels[own->part->document_kind];
     /* Only a judgment can be appealed. */
-    const bool is_presumed = j.document_kind == DECIDED_BY_JUDGMENT && !j.is_decided_on_appeal &&
-                             suit_judgment_notes(own, NOTED_PAPER_UNSTATED, "paper");
+    const bool is_presumed =
+        j.document_kind == DECIDED_BY_JUDGMENT && !j.is_decided_on_appeal && own->is_paper_unstated;
     return is_presumed || j.document_kind == DECIDED_BY_UNKNOWN
                ? "裁判文书"
                : decided_by_labels[j.document_kind];

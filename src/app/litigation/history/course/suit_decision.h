@@ -41,10 +41,6 @@ static inline bool suit_judgment_is_in_doubt(const struct suit_in_history *suit)
            debt_stop_has_cause(suit, STOP_APPEAL_UNSTATED) || later_papers_are_open(suit);
 }
 
-/* Whether this list of suit->judgment_json, where the history notes what it caches, has the word.
- */
-bool suit_judgment_notes(const struct suit_in_history *suit, const char *list, const char *word);
-
 /* Records store this reason when an officer enters that the judgment was upheld. */
 #define JUDGMENT_UPHELD_REASON "驳回上诉，维持原判"
 /* Whether the first judgment's entered part counts only because the appeal's result is unknown. */
@@ -81,8 +77,6 @@ struct date decision_date_find_stated(const struct suit_in_history *suit,
  * one, such a day remains only as `latest_on` and `orders_on`. */
 void        decision_date_keep_own(const struct loan_history *h, const struct suit_in_history *suit,
                                    struct suit_decision_summary *j);
-
-#define NOTED_PAPER_UNSTATED "unstated"
 
 /* What the bank's papers call a suit's decision. A ledger may give its day without its kind. The
  * deadlines then follow a judgment, which is the safer reading, but no paper calls it one. */

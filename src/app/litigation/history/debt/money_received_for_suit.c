@@ -271,38 +271,6 @@ json_t *received_payment_list_encode(struct received_payment_list list)
     return json_incref(rows);
 }
 
-json_t *received_payment_list_cache(struct received_payment_list list)
-{
-    DEFER(json_unref) json_t *rows = received_payment_list_encode(list);
-    for (size_t i = 0; i < list.n; i++) {
-        const struct payment_target *t = &list.all[i].target;
-        if (json_put(json_array_get(rows, i), "place", json_integer(list.all[i].place)) != GZ_OK)
-            return NULL;
-        if (t->note != NULL && json_put(json_array_get(rows, i), "target",
-                                        json_pack("[sIIII]", t->note, (json_int_t)t->principal,
-                                                  (json_int_t)t->interest, (json_int_t)t->penalty,
-                                                  (json_int_t)t->compound)) != GZ_OK)
-            return NULL;
-    }
-    return json_incref(rows);
-}
-
-struct received_payment received_payment_restore(const json_t *row)
-{
-    const json_t *t = json_object_get(row, "target");
-    return (struct received_payment){json_member_date(row, "on"),
-                                     money_fen(json_member_money(row, "amount")),
-                                     .payer = json_member_str(row, "by"),
-                                     .seized_on = json_member_date(row, "seized_on"),
-                                     .booked_on = json_member_date(row, "booked_on"),
-                                     .place = (enum payment_place)json_member_int(row, "place"),
-                                     .target = {json_string_value(json_array_get(t, 0)),
-                                                json_integer_value(json_array_get(t, 1)),
-                                                json_integer_value(json_array_get(t, 2)),
-                                                json_integer_value(json_array_get(t, 3)),
-                                                json_integer_value(json_array_get(t, 4))}};
-}
-
 /* Money in a balance has reduced the debt before that balance replaced it. */
 int32_t judgment_day_of_recovery(const struct received_payment   *m,
                                  const struct judged_debt_inputs *judged)

@@ -17,11 +17,8 @@ void received_payment_list_merge(struct suit_in_history      *suit,
                                  struct received_payment_list transfers,
                                  struct received_payment_list repayments, struct memory_pool *pool);
 
-/* These return the list as a new JSON array, for the web UI and for the cache. */
-json_t                 *received_payment_list_encode(struct received_payment_list list);
-json_t                 *received_payment_list_cache(struct received_payment_list list);
-/* Reads one row of the cache, and borrows its texts. */
-struct received_payment received_payment_restore(const json_t *row);
+/* Returns the list as a new JSON array, for the web UI and for the cache. */
+json_t *received_payment_list_encode(struct received_payment_list list);
 
 struct suit_repayment_filter {
     const struct loan_facts       *facts;

@@ -186,7 +186,7 @@ static enum gz_err expect_money(struct loan_history *h, const struct suit_in_his
 enum gz_err enforcement_measure_expect_money(struct loan_history *h)
 {
     POOL_EACH(suit, h->suits) {
-        if (h->enforcement_steps.n == 0 || suit->judgment_json == NULL || suit->paid_on.year != 0 ||
+        if (h->enforcement_steps.n == 0 || !suit->is_judged || suit->paid_on.year != 0 ||
             suit_enforcement_completed_event(h, suit->reference) != NULL)
             continue;
         const bool *has_brought = find_fruitful_measures(h, suit);

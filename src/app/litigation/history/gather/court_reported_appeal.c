@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/state/upgrade_mark.h"
@@ -502,31 +501,17 @@ static bool changes_upheld_orders(const struct loan_history *h, const struct sui
             suit_last_event_of_kinds(h, suit->reference, ON(APPEAL_DECIDED)) != NULL);
 }
 
-enum gz_err void_entries_load_judgments(const struct loan_facts       *f,
-                                        const struct reported_appeals *appeals,
-                                        struct loan_history           *h)
+void void_entries_mark_parts(const struct reported_appeals *appeals, struct loan_history *h)
 {
-    DEFER(pool_fini) struct memory_pool scratch = {0};
     POOL_EACH(suit, h->suits) {
-        const bool is_decided = suit_has_known_decision(h, suit->reference);
-        if (!is_decided && !confirmed_balance_counts_without_decision(h, suit)) continue;
-        json_t *entries = judgment_entries_of_suit(f, suit->reference);
-        if (!is_decided && json_array_size(entries) == 0) {
-            json_decref(entries);
-            continue;
-        }
         struct void_papers papers = {0};
-        suit->judgment_json = json_pack("{s:o}", "entries", entries);
-        if (suit->judgment_json == NULL) return GZ_MEMORY;
         POOL_EACH(a, *appeals)
             if (strcmp(a->suit, suit->reference) == 0) papers = a->void_papers;
         if (papers.n == 0 && suit->course.appeal_result == RESULT_ABSENT) continue;
-        JSON_EACH(stored, entries) {
-            const struct judgment_entry e = judgment_entry_decode(stored, &scratch);
-            if (judgment_entry_is_in_force(&e, ENTRY_IS_OPERATIVE_PART) &&
-                (is_void_part(&papers, &e) || changes_upheld_orders(h, suit, &e)))
-                TRY(json_put(stored, "state", json_string("replaced")));
+        POOL_EACH(e, suit->entries) {
+            e->is_void = judgment_entry_is_in_force(e, ENTRY_IS_OPERATIVE_PART) &&
+                         (is_void_part(&papers, e) || changes_upheld_orders(h, suit, e));
+            e->is_in_force &= !e->is_void;
         }
     }
-    return pool_check_for_failed_allocation(&scratch);
 }

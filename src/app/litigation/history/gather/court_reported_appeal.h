@@ -65,8 +65,5 @@ void               void_entries_spare_marked_suits(struct reported_appeals   *ap
 /* Gives the void events the kind EVENT_UNKNOWN and asks staff about each day. */
 void void_entries_mark_events(const struct loan_facts *f, const struct reported_appeals *appeals,
                               struct loan_history *h);
-/* Sets judgment_json of each suit with a decision or a balance to its entries, with void
- * operative parts marked as replaced. */
-enum gz_err void_entries_load_judgments(const struct loan_facts       *f,
-                                        const struct reported_appeals *appeals,
-                                        struct loan_history           *h);
+/* Takes the void operative parts out of force. */
+void void_entries_mark_parts(const struct reported_appeals *appeals, struct loan_history *h);

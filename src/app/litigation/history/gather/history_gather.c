@@ -37,6 +37,7 @@ enum gz_err history_gather(const struct loan_sources *s, struct loan_history *h,
     TRY(docket_events_add_to_history(s, h, appeals));
     loan_history_label_parties(h);
     TRY(manual_entries_add_to_history(s, h));
+    TRY(suit_details_decode_entries(s->facts, h));
     entered_suit_correct_defendants(h);
     return GZ_OK;
 }
@@ -56,7 +57,8 @@ enum gz_err history_reconcile(const struct loan_sources *s, struct reported_appe
     due_by_complaint_follow_suits(h);
     mark_closed_suits_with_unknown_outcome(h);
     loan_history_mark_demands_not_proved_served(h);
-    TRY(void_entries_load_judgments(s->facts, &appeals, h));
+    suit_details_find_judged(s->facts, h);
+    void_entries_mark_parts(&appeals, h);
     TRY(other_borrower_add_to_history(s->facts, h));
     suit_totals_add_claims(s->facts, h);
     return GZ_OK;

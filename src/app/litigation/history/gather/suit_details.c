@@ -2,11 +2,15 @@
 
 #include <stdio.h>
 
+#include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/acts/loan_sources.h"
+#include "app/litigation/history/course/confirmed_balance.h"
+#include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/state/debt_stop.h"
 #include "base/wiped_buf.h"
 #include "litigation/suit_draft_state.h"
+#include "litigation/suit_field_schema.h"
 
 enum gz_err other_borrower_add_to_history(const struct loan_facts *f, struct loan_history *h)
 {
@@ -21,7 +25,7 @@ enum gz_err other_borrower_add_to_history(const struct loan_facts *f, struct loa
                                        "", .since = h->ledger_questions.since},
         buf_bytes(&text));
     POOL_EACH(suit, h->suits)
-        if (suit->judgment_json != NULL)
+        if (suit->is_judged)
             debt_stop_add(h, suit,
                           (struct debt_stop){STOP_OTHER_BORROWER, .detail = "请复核人划分记录。"});
     return GZ_OK;
@@ -140,5 +144,72 @@ void suit_totals_add_claims(const struct loan_facts *f, struct loan_history *h)
             if (suit->is_entered &&
                 bytes_equal_c_string(loan_field_value(f, r, "suit"), suit->reference))
                 suit->totals.claimed = suit_totals_read_amount(f, r, "claimed");
+    }
+}
+
+/* --- staff's entries about the decision ------------------------------------------------------- */
+
+enum gz_err suit_details_decode_entries(const struct loan_facts *f, struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits) {
+        suit->stored_entries = judgment_entries_of_suit(f, suit->reference);
+        if (suit->stored_entries == NULL) return GZ_MEMORY;
+        suit->entries = judgment_entries_decode(suit->stored_entries, &h->pool);
+    }
+    return loan_history_check_out_of_memory(h);
+}
+
+/* A decision that was corrected or revoked later was known all the same. */
+static bool shows_decision(const struct voucher_record *r)
+{
+    return bytes_eq(r->kind, BYTES_LIT(ENTERED_KIND)) &&
+           spaced_list_contains_word(BYTES_LIT("decided settlement_served effective"),
+                                     voucher_recorded(r, BYTES_LIT("event")));
+}
+
+static void list_yielding_balances(const struct loan_facts *f, struct suit_in_history *suit,
+                                   struct memory_pool *pool)
+{
+    bool is_decided = false;
+    if (!suit_reference_is_imported(suit->reference)) return;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("suit")), suit->reference))
+            continue;
+        is_decided |= shows_decision(r);
+        if (!bytes_eq(voucher_recorded(r, BYTES_LIT("event")), BYTES_LIT("balance"))) continue;
+        const struct bytes id = bytes_str(pool_copy_string(pool, r->id));
+        if (voucher_recorded(r, BYTES_LIT(BALANCE_BESIDE_ORDERS)).n > 0)
+            POOL_APPEND(pool, suit->balances_beside_orders, &id);
+        else if (!is_decided) POOL_APPEND(pool, suit->balances_before_decision, &id);
+    }
+}
+
+/* The decision's newest entry tells. */
+static bool is_paper_unstated(const struct loan_facts *f, const char *suit)
+{
+    bool is_unstated = false;
+    LOAN_RECORD_EACH(r, f)
+        if (bytes_eq(r->kind, BYTES_LIT(ENTERED_KIND)) &&
+            bytes_eq(voucher_recorded(r, BYTES_LIT("event")), BYTES_LIT("decided")) &&
+            bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("suit")), suit))
+            is_unstated = bytes_ends(voucher_recorded(r, BYTES_LIT("reason")),
+                                     BYTES_LIT(PAPER_UNSTATED_REASON));
+    return is_unstated;
+}
+
+void suit_details_find_judged(const struct loan_facts *f, struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits) {
+        suit->is_judged =
+            suit_has_known_decision(h, suit->reference) ||
+            (suit->entries.n > 0 && confirmed_balance_counts_without_decision(h, suit));
+        if (suit->is_judged) {
+            list_yielding_balances(f, suit, &h->pool);
+            suit->is_paper_unstated = is_paper_unstated(f, suit->reference);
+        } else {
+            suit->set_aside = suit->entries;
+            suit->entries = (struct judgment_entries){0};
+        }
     }
 }

@@ -24,3 +24,9 @@ struct optional_amount suit_totals_read_amount(const struct loan_facts     *f,
 
 /* Sets what each suit had claimed, which its fees need. */
 void suit_totals_add_claims(const struct loan_facts *f, struct loan_history *h);
+
+/* Gives each suit staff's entries about its decision. Nothing else in a pass decodes them. They can
+ * change a decision's day, but not whether or in which instance the suit is decided. */
+enum gz_err suit_details_decode_entries(const struct loan_facts *f, struct loan_history *h);
+/* Finds from the final events which suits are judged, and sets the other suits' entries aside. */
+void        suit_details_find_judged(const struct loan_facts *f, struct loan_history *h);

@@ -8,7 +8,7 @@
 #include "app/loan/loan_calculation_input.h"
 #include "app/operative_part_json.h"
 #include "base/wiped_buf.h"
-#include "host/json_object_builder.h"
+#include "host/json_type_conversions.h"
 
 /* --- the sums' day and the order of payment --------------------------------------------------- */
 
@@ -185,43 +185,18 @@ static void stop_for_missing_rate(const struct filed_claim *claim, struct loan_h
 
 /* --- the cache -------------------------------------------------------------------------------- */
 
-#define CACHED_CLAIM "continued_claim"
-
-static json_t *encode_claim(const struct continued_claim *c)
-{
-    return JSON_OBJECT_OF(PUT("notes", sued_notes_encode(c->notes)),
-                          PUT("still_bearing", dated_amounts_encode(c->still_bearing)),
-                          PUT("ceiling", c->ceiling), PUT("compounding_max", c->compounding_max),
-                          PUT("has_compound", c->has_compound), PUT("is_fixed", c->is_rate_fixed),
-                          PUT("is_overdue_only", c->is_overdue_only));
-}
-
-static const struct continued_claim *decode_claim(const json_t *cached, struct judged_sums judged,
-                                                  struct memory_pool *pool)
-{
-    struct continued_claim *c = pool_alloc(pool, sizeof *c);
-    if (c == NULL) return NULL;
-    *c = (struct continued_claim){sued_notes_decode(json_object_get(cached, "notes"), pool),
-                                  judged.day,
-                                  judged.sums,
-                                  .ceiling = json_member_int(cached, "ceiling"),
-                                  .compounding_max = json_member_int(cached, "compounding_max"),
-                                  .has_compound = json_member_bool(cached, "has_compound"),
-                                  .is_rate_fixed = json_member_bool(cached, "is_fixed"),
-                                  .is_overdue_only = json_member_bool(cached, "is_overdue_only")};
-    (void)dated_amounts_decode(json_object_get(cached, "still_bearing"), pool, &c->still_bearing);
-    return c->notes.n == 0 ? NULL : c;
-}
-
 /* An older release's cache has no sums' day, and serves only until the loan is screened again. */
-void judged_contract_restore(struct loan_history *h, struct suit_in_history *suit)
+void judged_contract_restore(const struct loan_history *h, struct suit_in_history *suit,
+                             struct continued_claim *cached_claim)
 {
-    const json_t                *claim = json_object_get(suit->judgment_json, CACHED_CLAIM);
     const struct judgment_entry *entry = judgment_current_operative_part(h, suit->reference);
     struct judged_contract      *c = &suit->judged.contract;
-    if (entry != NULL && c->judged.day == 0)
-        c->judged = judged_sums_find(entry->part, &(struct pleaded_sums){0});
-    if (entry != NULL && claim != NULL) c->claim = decode_claim(claim, c->judged, &h->pool);
+    if (entry == NULL) return;
+    if (c->judged.day == 0) c->judged = judged_sums_find(entry->part, &(struct pleaded_sums){0});
+    if (cached_claim == NULL) return;
+    cached_claim->sums_day = c->judged.day;
+    cached_claim->sums = c->judged.sums;
+    c->claim = cached_claim;
 }
 
 /* --- deriving --------------------------------------------------------------------------------- */
@@ -249,7 +224,5 @@ enum gz_err judged_contract_continue(const struct contract_sources *s, struct lo
         judged_contract_apply(contract, suit->part, &suit->judged.terms);
     }
     stop_for_missing_rate(&s->claim, h, suit);
-    TRY(loan_history_check_out_of_memory(h));
-    if (contract->claim == NULL) return GZ_OK;
-    return json_put(suit->judgment_json, CACHED_CLAIM, encode_claim(contract->claim));
+    return loan_history_check_out_of_memory(h);
 }

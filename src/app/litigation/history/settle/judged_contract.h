@@ -14,12 +14,13 @@ struct contract_sources {
 /* Sets suit->judged.contract, apart from its `claim`. `part` is the entered one, or NULL. */
 enum gz_err judged_contract_begin(struct contract_sources *s, struct loan_history *h,
                                   struct suit_in_history *suit, const struct operative_part *part);
-/* Sets its `claim` if the part follows the contract, and caches that. It stops the sum if the
+/* Sets its `claim` if the part follows the contract. It stops the sum if the
  * part's own periods need a rate that nobody has given. */
 enum gz_err judged_contract_continue(const struct contract_sources *s, struct loan_history *h,
                                      struct suit_in_history *suit);
-/* Completes a cached suit->judged.contract with its `claim`. */
-void        judged_contract_restore(struct loan_history *h, struct suit_in_history *suit);
+/* Completes a cached suit->judged.contract with its `claim`, which may be NULL. */
+void        judged_contract_restore(const struct loan_history *h, struct suit_in_history *suit,
+                                    struct continued_claim *cached_claim);
 /* Lets the terms follow the contract, and drops the rates that older releases filled into `part`.
  */
 void judged_contract_apply(const struct judged_contract *contract, struct operative_part *part,

@@ -1,6 +1,5 @@
 #include "app/litigation/history/settle/judgments.h"
 
-#include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/course/suit_decision.h"
@@ -18,7 +17,6 @@
 #include "app/litigation/history/settle/paper_stops.h"
 #include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
-#include "host/json_type_conversions.h"
 #include "litigation/suit_field_schema.h"
 
 /* Buying a loan back does not turn the zero of its sale into a payment. */
@@ -96,38 +94,6 @@ static bool keeps_counted_delay_interest(const struct confirmed_balance *b)
            confirmed_balance_is_from_sheet(b->entry);
 }
 
-#define BEFORE_DECISION "balances_before_decision"
-
-/* A decision that was corrected or revoked later was known all the same. */
-static bool shows_decision(const struct voucher_record *r)
-{
-    return bytes_eq(r->kind, BYTES_LIT(ENTERED_KIND)) &&
-           spaced_list_contains_word(BYTES_LIT("decided settlement_served effective"),
-                                     voucher_recorded(r, BYTES_LIT("event")));
-}
-
-enum gz_err confirmed_balance_note_undecided(const struct loan_facts *f,
-                                             struct suit_in_history  *suit)
-{
-    DEFER(buf_fini) struct buf before = {0}, beside = {0};
-    bool                       is_decided = false;
-    if (!suit_reference_is_imported(suit->reference)) return GZ_OK;
-    for (size_t i = 0; i < f->rows.records_n; i++) {
-        const struct voucher_record *r = &f->rows.records[i];
-        if (!bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("suit")), suit->reference))
-            continue;
-        is_decided |= shows_decision(r);
-        if (!bytes_eq(voucher_recorded(r, BYTES_LIT("event")), BYTES_LIT("balance"))) continue;
-        const bool is_beside = voucher_recorded(r, BYTES_LIT(BALANCE_BESIDE_ORDERS)).n > 0;
-        if (is_decided && !is_beside) continue;
-        TRY(buf_add(is_beside ? &beside : &before, r->id));
-        TRY(buf_add_byte(is_beside ? &beside : &before, ' '));
-    }
-    json_member_set(suit->judgment_json, BEFORE_DECISION, buf_bytes(&before));
-    json_member_set(suit->judgment_json, NOTED_BESIDE_ORDERS, buf_bytes(&beside));
-    return GZ_OK;
-}
-
 static bool has_balance_of_staff(const struct loan_history *h, const struct suit_in_history *suit)
 {
     POOL_EACH(e, suit->entries)
@@ -149,7 +115,7 @@ static bool gives_way_to_orders(const struct loan_history *h, const struct suit_
     if (suit->part->is_stand_in) return false;
     const struct debt_stop asked = {
         STOP_NEWER_PART, .source = judgment_current_operative_part(h, suit->reference)->record};
-    return suit_judgment_notes(suit, BEFORE_DECISION, balance->record) &&
+    return identifier_list_contains(suit->balances_before_decision, bytes_str(balance->record)) &&
            !debt_stop_is_harmless(suit, &asked);
 }
 
@@ -177,18 +143,6 @@ void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history 
         suit->judged.balance = b;
         suit->judged.is_unreadable |= b->is_unreadable;
     }
-}
-
-void decision_paper_name_note_unstated(const struct loan_facts *f, struct suit_in_history *suit)
-{
-    bool is_unstated = false;
-    LOAN_RECORD_EACH(r, f)
-        if (bytes_eq(r->kind, BYTES_LIT(ENTERED_KIND)) &&
-            bytes_eq(voucher_recorded(r, BYTES_LIT("event")), BYTES_LIT("decided")) &&
-            bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("suit")), suit->reference))
-            is_unstated = bytes_ends(voucher_recorded(r, BYTES_LIT("reason")),
-                                     BYTES_LIT(PAPER_UNSTATED_REASON));
-    if (is_unstated) json_member_set(suit->judgment_json, NOTED_PAPER_UNSTATED, BYTES_LIT("paper"));
 }
 
 void note_in_history_add_transfers(struct loan_history *h, const struct suit_in_history *suit)
@@ -274,22 +228,10 @@ static enum gz_err derive_current_operative_part(struct contract_sources sources
     return judged_contract_continue(&sources, history, suit);
 }
 
-static void decode_judgment_entries(struct suit_in_history *suit, struct memory_pool *pool)
+void judgments_restore_suit(struct loan_history *history, struct suit_in_history *suit,
+                            struct continued_claim *cached_claim)
 {
-    JSON_EACH(stored, json_object_get(suit->judgment_json, "entries")) {
-        const struct judgment_entry entry = judgment_entry_decode(stored, pool);
-        POOL_APPEND(pool, suit->entries, &entry);
-    }
-}
-
-void restore_judgment_details_from_json(struct loan_history *history, struct suit_in_history *suit)
-{
-    decode_judgment_entries(suit, &history->pool);
-    JSON_EACH(row, json_object_get(suit->judgment_json, "came_in")) {
-        const struct received_payment m = received_payment_restore(row);
-        POOL_APPEND(&history->pool, suit->received_payments, &m);
-    }
-    judged_contract_restore(history, suit);
+    judged_contract_restore(history, suit, cached_claim);
     set_current_operative_part(history, suit);
     add_recoveries(history, suit);
 }
@@ -327,7 +269,7 @@ static bool is_enforcement_waived(const struct loan_history *history, const char
 static bool are_all_judgments_paid(const struct loan_history *history)
 {
     POOL_EACH(suit, history->suits)
-        if (suit->judgment_json != NULL && suit->paid_on.year == 0) return false;
+        if (suit->is_judged && suit->paid_on.year == 0) return false;
     return true;
 }
 
@@ -424,10 +366,7 @@ enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_h
     const struct loan_calc_result *calculation = s->calculation;
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
-        if (suit->judgment_json == NULL) continue;
-        decode_judgment_entries(suit, &history->pool);
-        TRY(confirmed_balance_note_undecided(f, suit));
-        decision_paper_name_note_unstated(f, suit);
+        if (!suit->is_judged) continue;
         later_papers_add_entered(history, suit);
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);
@@ -437,11 +376,8 @@ enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_h
     /* One suit's payments depend on the transfers of later suits, so those are collected first. */
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
-        if (suit->judgment_json == NULL) continue;
+        if (!suit->is_judged) continue;
         judgment_remainder_exclude_payments(history, suit);
-        if (suit->waived_fen > 0)
-            json_object_set_new(suit->judgment_json, "remitted",
-                                json_of_money(money_of_fen(suit->waived_fen)));
         mark_dead_or_deregistered_parties(f, calculation, history);
         case_balances_note_facts(calculation, history, suit);
         note_in_history_add_transfers(history, suit);
@@ -471,8 +407,6 @@ enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_h
             /* The loop of the judgment again: a paid one settles its notes. */
             TRY(set_judgment_payment_dates(history, suit));
         }
-        TRY(json_put(suit->judgment_json, "came_in",
-                     received_payment_list_cache(suit->received_payments)));
         court_operative_part_heed_warning(history, suit);
         if (can_do_without_operative_part(history, suit)) suit->part_due_on = (struct date){0};
         TRY(flag_settlement_lacking_effective_date(history, suit));

@@ -172,20 +172,10 @@ static enum gz_err split_repayments_into_contract_debt_parts(struct recovered_pa
 /* Finds the money received for a suit that currently has no judgment. This includes transfers that
  * staff entered under a judgment that was later set aside. */
 static enum gz_err find_payments_for_suit_without_judgment(
-    struct recovered_payments_builder *x, const char *reference,
+    struct recovered_payments_builder *x, struct judgment_entries set_aside,
     struct suit_payments_with_breakdowns *money)
 {
-    DEFER(json_unref) json_t *entries = judgment_entries_of_suit(x->facts, reference);
-    struct suit_in_history    suit = {0};
-    if (entries == NULL) return GZ_MEMORY;
-    JSON_EACH(stored, entries) {
-        struct judgment_entry e = judgment_entry_decode(stored, &x->scratch);
-        const char **const    texts[] = {&e.record,          &e.related_record, &e.party_name,
-                                         &e.payment_channel, &e.voucher_no,     &e.transfer_record};
-        for (size_t i = 0; i < COUNT_OF(texts); i++)
-            *texts[i] = pool_copy_string(&x->scratch, bytes_str(*texts[i]));
-        POOL_APPEND(&x->scratch, suit.entries, &e);
-    }
+    struct suit_in_history suit = {.entries = set_aside};
     if (suit.entries.n > 0) suit_collect_received_money(&money->scope, &suit, &x->scratch);
     money->payments = suit.received_payments;
     return pool_check_for_failed_allocation(&x->scratch);
@@ -358,8 +348,8 @@ enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
         money->scope = suit_repayment_filter_build(f, calculation, history, suit->reference);
         money->payments = suit->received_payments;
         note_write_off_of_suit(&x, suit);
-        if (suit->judgment_json == NULL)
-            TRY(find_payments_for_suit_without_judgment(&x, suit->reference, money));
+        if (!suit->is_judged)
+            TRY(find_payments_for_suit_without_judgment(&x, suit->set_aside, money));
         TRY(split_payments_into_judgment_debt_parts(&x, suit, money));
     }
     TRY(split_repayments_into_contract_debt_parts(&x, input));

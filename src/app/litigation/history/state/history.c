@@ -50,7 +50,7 @@ void loan_history_free(struct loan_history **h)
 {
     if (*h == NULL) return;
     POOL_EACH(suit, (*h)->suits) {
-        json_decref(suit->judgment_json);
+        json_decref(suit->stored_entries);
         if (suit->court_part != NULL) json_decref(suit->court_part->entry_json);
     }
     loan_event_list_fini(&(*h)->events);

@@ -142,11 +142,17 @@ struct suit_in_history {
     struct court_payment_period court_payment_period;
     struct optional_amount      difference; /* unpaid after enforcement, as a reviewer confirmed */
     struct received_decisions  *papers;     /* received_decision.h; NULL if none; not cached */
-    json_t *judgment_json; /* owns staff's entries; it and the rest are set only after a decision */
-    struct {
-        struct judgment_entry *all; /* staff's entries about the judgment, oldest first */
-        size_t                 n;
-    } entries;
+
+    /* Staff's entries about the decision. A suit that is not judged has them in `set_aside`, where
+     * only their money counts: its judgment may have been struck or sent back. */
+    struct judgment_entries entries, set_aside;
+    json_t                 *stored_entries; /* owns their texts */
+    /* It has a decision, or a balance that stands in for one. Only then is the rest set. */
+    bool                    is_judged;
+    bool is_paper_unstated; /* A ledger gave the decision's day, but not its kind. */
+    /* The evidence numbers of an imported suit's balances that came before any decision was
+     * recorded, and of those beside its orders. An operative part replaces both. */
+    struct identifier_list       balances_before_decision, balances_beside_orders;
     struct received_payment_list received_payments;
     struct payment_places       *places; /* payment_places.h; not cached */
     int64_t                      waived_fen;
