@@ -6,6 +6,7 @@
 #include "app/litigation/history/acts/loan_sources.h"
 #include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/history/acts/manual_event_forms.h"
+#include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/debt/debt_json.h"

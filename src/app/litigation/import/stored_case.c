@@ -417,7 +417,7 @@ static void read_judgment_entries(struct stored_case *s)
         const struct judgment_entry e = judgment_entry_decode(stored, &s->pool);
         const char                 *day = copy_day(s, e.on);
         has_orders |= judgment_entry_is_in_force(&e, ENTRY_IS_OPERATIVE_PART);
-        is_agreed |= e.kind == ENTRY_IS_STOP && strcmp(e.entered.reason, AGREEMENT_STOP) == 0;
+        is_agreed |= e.kind == ENTRY_IS_STOP && e.ground == GROUND_AGREEMENT_IN_SHEET;
         if (e.kind == ENTRY_IS_BALANCE && e.is_revoked && strcmp(day, s->revoked_balance_day) > 0)
             s->revoked_balance_day = day;
         if (judgment_entry_is_in_force(&e, ENTRY_IS_BALANCE)) entered = e.record;

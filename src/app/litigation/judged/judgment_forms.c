@@ -1,7 +1,6 @@
 #include "app/litigation/judged/judgment_forms.h"
 
 #include "app/litigation/history/acts/staff_judgment_entries.h"
-#include "app/litigation/history/build/shared_case_money.h"
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/received_decision.h"
 #include "app/litigation/history/course/suit_decision.h"

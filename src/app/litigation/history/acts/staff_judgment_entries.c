@@ -83,6 +83,12 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
                                          "no_change", "balance",       "balance_approved",
                                          "same",      "agreement",     "correction",
                                          "paper",     "deducted",      "lead"};
+    static const char *const grounds[] = {[GROUND_OTHER] = "",
+                                          [GROUND_UPHELD] = JUDGMENT_UPHELD_REASON,
+                                          [GROUND_SHEET] = BALANCE_FROM_SHEET,
+                                          [GROUND_AGREEMENT_IN_SHEET] = AGREEMENT_STOP,
+                                          [GROUND_FOR_LOAN] = MONEY_FOR_LOAN,
+                                          NULL};
     const json_t            *answer = json_object_get(stored, "answer");
     struct judgment_entry    e = {.kind = ENTRY_IS_ASSET_LEAD,
                                   .is_in_force = is_in_force(stored),
@@ -117,6 +123,7 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
         !dated_amounts_decode(json_object_get(stored, "instalments"), pool, &e.instalments))
         e.kind = ENTRY_IS_OTHER;
     POOL_EACH(one, e.instalments) one->day = instalment_due_day(*one);
+    e.ground = index_in_string_list(grounds, e.entered.reason);
     e.instance = index_in_string_list(court_instance_labels, json_member_str(stored, "instance"));
     e.paper_kind = index_in_string_list(decided_by_labels, json_member_str(stored, "paper"));
     if (e.kind != ENTRY_IS_OPERATIVE_PART) return e;

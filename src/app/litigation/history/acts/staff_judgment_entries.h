@@ -47,6 +47,20 @@ enum judgment_entry_kind {
     ENTRY_IS_DEDUCTION, /* which payments the part or balance `about` has deducted */
     ENTRY_IS_ASSET_LEAD
 };
+/* An entry's reason is free text, except for these. Records store them, so they must not be
+ * reworded. */
+#define JUDGMENT_UPHELD_REASON "驳回上诉，维持原判"
+#define BALANCE_FROM_SHEET     "依据本行案件台账"
+#define AGREEMENT_STOP         "台账记载执行和解：请在“期限”中登记和解日期，再登记和解条款"
+#define MONEY_FOR_LOAN         "先抵充本笔贷款"
+#define MONEY_FOR_CASE         "本案各笔贷款" /* as any other reason of a transfer */
+enum judgment_entry_ground {
+    GROUND_OTHER,
+    GROUND_UPHELD,             /* The part repeats the first judgment, which the appeal upheld. */
+    GROUND_SHEET,              /* An import brought the balance. */
+    GROUND_AGREEMENT_IN_SHEET, /* The stop is a ledger's word that there is an 执行和解. */
+    GROUND_FOR_LOAN            /* The transfer goes to this loan before its case's others. */
+};
 /* Who made or revoked a staff entry about a judgment, when and why. */
 struct judgment_entry_authorship {
     const char *title, *account, *record, *reason;
@@ -60,6 +74,7 @@ struct judgment_entry {
     const char                      *record, *related_record, *court_file_digest;
     const char                      *answered_stops; /* keys (debt_stop.h), separated by spaces */
     struct judgment_entry_authorship entered, revoked;
+    enum judgment_entry_ground       ground; /* what entered.reason means */
     struct date                      on, seized_on;
     int64_t                          amount; /* in fen */
     const char                      *party_name, *payment_channel, *voucher_no, *asset_lead;

@@ -143,8 +143,7 @@ static bool is_named_for_loan(const struct case_loan *loan, const struct receive
 {
     if (!m->is_staff_entered_transfer) return true;
     POOL_EACH(e, loan->suit->entries)
-        if (strcmp(e->record, m->record) == 0 && strcmp(e->entered.reason, MONEY_FOR_LOAN) == 0)
-            return true;
+        if (strcmp(e->record, m->record) == 0 && e->ground == GROUND_FOR_LOAN) return true;
     POOL_EACH(e, loan->alone->enforcement_steps) {
         if (e->kind != EVENT_MEASURE || e->choice != MEASURE_AGREEMENT ||
             !bytes_equal_c_string(e->suit, loan->reference))

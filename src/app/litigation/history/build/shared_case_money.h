@@ -4,10 +4,6 @@
 #pragma once
 #include "app/litigation/history/state/case_loans.h"
 
-/* The stored reasons of a transfer in a case with several loans. */
-#define MONEY_FOR_CASE "本案各笔贷款"
-#define MONEY_FOR_LOAN "先抵充本笔贷款"
-
 /* Sets each loan's payments and stops. Every loan lists every transfer, if only with a share of 0,
  * so that the transfer's bookings are not counted again. */
 enum gz_err shared_case_money_divide(struct shared_case *c, struct memory_pool *pool);

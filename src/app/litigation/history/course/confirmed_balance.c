@@ -30,7 +30,7 @@ static int64_t balance_fen(const struct judgment_entry *entry, const char *key)
 
 bool confirmed_balance_is_from_sheet(const struct judgment_entry *entry)
 {
-    return strcmp(entry->entered.reason, BALANCE_FROM_SHEET) == 0;
+    return entry->ground == GROUND_SHEET;
 }
 
 /* Only an import stores a balance without its paper. In staff's form, a blank means zero. */

@@ -12,8 +12,7 @@ extern const char *const confirmed_balance_interest_labels[],
     *const               confirmed_balance_delay_labels[];
 
 #define BALANCE_NO_COMPOUND   "不计"
-#define BALANCE_FROM_SHEET    "依据本行案件台账" /* the reason of an imported balance */
-#define BALANCE_BESIDE_ORDERS "beside_orders"    /* a field of its record */
+#define BALANCE_BESIDE_ORDERS "beside_orders" /* a field of its record */
 bool                         confirmed_balance_is_from_sheet(const struct judgment_entry *entry);
 /* Whether the balance comes from a ledger whose cell for the interest was blank. */
 bool                         confirmed_balance_lacks_interest(const struct confirmed_balance *b);

@@ -169,8 +169,7 @@ const struct judgment_entry *judgment_current_operative_part(const struct loan_h
     if (last == NULL) return NULL;
     const struct suit_decision_summary j = suit_summarise_decision(history, suit);
     if (j.has_first_orders) return last;
-    const bool is_overruled =
-        j.appeal_result != RESULT_DATA && strcmp(last->entered.reason, JUDGMENT_UPHELD_REASON) == 0;
+    const bool is_overruled = j.appeal_result != RESULT_DATA && last->ground == GROUND_UPHELD;
     return last->instance == DECIDED_IN_FIRST_INSTANCE || is_overruled ? NULL : last;
 }
 
@@ -185,7 +184,7 @@ int32_t judgment_day_of_orders(const struct loan_history *history, const char *s
                                const struct judgment_entry *entry)
 {
     const struct date first_on = suit_summarise_decision(history, suit).first_on;
-    const bool        is_upheld = strcmp(entry->entered.reason, JUDGMENT_UPHELD_REASON) == 0;
+    const bool        is_upheld = entry->ground == GROUND_UPHELD;
     return days_since_1970_or_zero(is_upheld && first_on.year != 0 ? first_on : entry->on);
 }
 

@@ -41,8 +41,6 @@ static inline bool suit_judgment_is_in_doubt(const struct suit_in_history *suit)
            debt_stop_has_cause(suit, STOP_APPEAL_UNSTATED) || later_papers_are_open(suit);
 }
 
-/* Records store this reason when an officer enters that the judgment was upheld. */
-#define JUDGMENT_UPHELD_REASON "驳回上诉，维持原判"
 /* Whether the first judgment's entered part counts only because the appeal's result is unknown. */
 bool suit_lacks_appeal_result(const struct loan_history *history, const char *suit);
 

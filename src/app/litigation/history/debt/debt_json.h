@@ -16,8 +16,6 @@ json_t *debt_full_json(const struct loan_history *h, const char *suit, struct da
 
 #define DELAY_INTEREST_PART "迟延履行期间的加倍利息" /* the name of that component */
 
-/* Imports store this reason, so it must not be reworded. */
-#define AGREEMENT_STOP "台账记载执行和解：请在“期限”中登记和解日期，再登记和解条款"
 /* Whether the stop is a ledger's word that there is an 执行和解. */
 bool        debt_stop_is_imported_agreement(const struct debt_stop *stop);
 /* Describes the stop of a provisional debt (the schema `StoppedSum`). NULL: it has none. */

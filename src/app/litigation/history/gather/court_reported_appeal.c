@@ -496,7 +496,7 @@ static bool changes_upheld_orders(const struct loan_history *h, const struct sui
 {
     return suit->course.appeal_result == RESULT_UPHELD &&
            e->instance == DECIDED_IN_SECOND_INSTANCE && e->court_file_digest[0] == 0 &&
-           strcmp(e->entered.reason, JUDGMENT_UPHELD_REASON) != 0 &&
+           e->ground != GROUND_UPHELD &&
            (suit->course.is_result_asked ||
             suit_last_event_of_kinds(h, suit->reference, ON(APPEAL_DECIDED)) != NULL);
 }

@@ -389,7 +389,7 @@ static enum gz_err stop_unless_paper_upholds(const struct paper_inspection *x)
     const bool                  is_unread =
         course->appeal_paper_says == RESULT_ABSENT || course->appeal_paper_says == RESULT_JUDGMENT;
     const bool is_stated = course->appeal_result == RESULT_UPHELD;
-    const bool is_by_button = strcmp(x->entry->entered.reason, JUDGMENT_UPHELD_REASON) == 0;
+    const bool is_by_button = x->entry->ground == GROUND_UPHELD;
     if (is_stated ? !is_unread : !is_by_button) return GZ_OK;
     const struct received_decisions papers =
         received_decision_list(&shelf, DECIDED_IN_SECOND_INSTANCE, &scratch);

@@ -155,10 +155,10 @@ static const struct judgment_entry *find_first_entry(const struct suit_in_histor
                                                      const struct judgment_entry  *part)
 {
     const struct judgment_entry *first = NULL;
-    if (strcmp(part->entered.reason, JUDGMENT_UPHELD_REASON) != 0) return part;
+    if (part->ground != GROUND_UPHELD) return part;
     POOL_EACH(e, suit->entries)
-        if (e < part && e->kind == ENTRY_IS_OPERATIVE_PART &&
-            strcmp(e->entered.reason, JUDGMENT_UPHELD_REASON) != 0 && !e->is_revoked)
+        if (e < part && e->kind == ENTRY_IS_OPERATIVE_PART && e->ground != GROUND_UPHELD &&
+            !e->is_revoked)
             first = e;
     return first != NULL ? first : part;
 }
