@@ -1,8 +1,36 @@
 #include "litigation/judged/fee_account.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "litigation/court_fee.h"
+
+static const struct {
+    const char *code, *label;
+    bool        is_outlay;
+} fee_kinds[FEE_KINDS_N] = {{"", "", false},
+#define FEE_KIND_ROW(constant, code, label, is_outlay) {code, label, is_outlay},
+                            FEE_KINDS(FEE_KIND_ROW)
+#undef FEE_KIND_ROW
+};
+
+enum fee_kind fee_kind_named(const char *name)
+{
+    for (enum fee_kind kind = 0; kind < FEE_KINDS_N; kind++)
+        if (strcmp(name, fee_kinds[kind].code) == 0 || strcmp(name, fee_kinds[kind].label) == 0)
+            return kind;
+    return FEE_KIND_UNSTATED;
+}
+
+const char *fee_kind_label(enum fee_kind kind)
+{
+    return kind < FEE_KINDS_N ? fee_kinds[kind].label : "";
+}
+
+bool fee_account_is_outlay(enum fee_kind kind)
+{
+    return kind >= FEE_KINDS_N || fee_kinds[kind].is_outlay;
+}
 
 #define EVER INT32_MAX
 

@@ -6,16 +6,25 @@
 #include "litigation/judged/named_fees.h"
 #include "litigation/memory_pool.h"
 
-/* In the order of FEE_KIND_LABELS. The cached histories hold these numbers. */
-enum fee_kind {
-    FEE_KIND_UNSTATED,
-    FEE_KIND_FIRST_INSTANCE,
-    FEE_KIND_APPEAL,
-    FEE_KIND_PRESERVATION,
-    FEE_KIND_ANNOUNCEMENT,
-    FEE_KIND_OTHER
-};
-#define FEE_KIND_LABELS "一审受理费", "上诉费", "保全费", "公告费", "其他费用"
+/* The kinds of fee: X(constant, code in the API, label, whether it is an outlay). A court neither
+ * holds nor refunds an outlay. Records store the labels and cached histories the positions, so add
+ * a new kind at the end. LAW 诉讼费用交纳办法#12 */
+#define FEE_KINDS(X)                                                                               \
+    X(FIRST_INSTANCE, "first_instance", "一审受理费", false)                                       \
+    X(APPEAL, "appeal", "上诉费", false)                                                           \
+    X(PRESERVATION, "preservation", "保全费", false)                                               \
+    X(ANNOUNCEMENT, "announcement", "公告费", true)                                                \
+    X(OTHER, "other", "其他费用", true)
+#define FEE_KIND_CONSTANT(constant, code, label, is_outlay) FEE_KIND_##constant,
+#define FEE_KIND_CODE(constant, code, label, is_outlay)     code,
+#define FEE_KIND_LABEL(constant, code, label, is_outlay)    label,
+
+enum fee_kind { FEE_KIND_UNSTATED, FEE_KINDS(FEE_KIND_CONSTANT) FEE_KINDS_N };
+/* Takes a code or a label. Any other text gives FEE_KIND_UNSTATED. */
+enum fee_kind fee_kind_named(const char *name);
+/* Returns "" for FEE_KIND_UNSTATED, and for a kind in a newer release's cache. */
+const char   *fee_kind_label(enum fee_kind kind);
+bool          fee_account_is_outlay(enum fee_kind kind);
 
 enum { FEE_ROUNDING_FEN = 100 }; /* Courts round their fees to the yuan. */
 
@@ -88,11 +97,6 @@ struct fee_account fee_account_settle(const struct fee_facts *f, struct memory_p
 static inline bool fee_account_awaits_refund(const struct fee_account *a)
 {
     return a->due > 0 || a->is_due_unknown;
-}
-/* A court neither holds nor refunds an outlay. LAW 诉讼费用交纳办法#12 */
-static inline bool fee_account_is_outlay(enum fee_kind kind)
-{
-    return kind >= FEE_KIND_ANNOUNCEMENT;
 }
 /* Returns what was paid of these kinds up to that day. */
 int64_t fee_account_paid_by(struct fee_payments list, enum fee_kind kind, int32_t day);

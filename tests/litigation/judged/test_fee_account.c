@@ -348,9 +348,23 @@ static void the_account_agrees_with_the_courts_books(void **)
     }
 }
 
+static void each_kind_is_found_by_code_and_label(void **)
+{
+    static const char *const codes[] = {"", FEE_KINDS(FEE_KIND_CODE)};
+    for (enum fee_kind kind = 0; kind < FEE_KINDS_N; kind++) {
+        assert_int_equal(fee_kind_named(codes[kind]), kind);
+        assert_int_equal(fee_kind_named(fee_kind_label(kind)), kind);
+        assert_int_equal(fee_account_is_outlay(kind),
+                         kind == FEE_KIND_ANNOUNCEMENT || kind == FEE_KIND_OTHER);
+    }
+    assert_int_equal(fee_kind_named("律师费"), FEE_KIND_UNSTATED);
+    assert_int_equal(FEE_KIND_OTHER, 5); /* as caches hold it */
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_kind_is_found_by_code_and_label),
         cmocka_unit_test(a_stored_part_covers_what_was_paid_by_its_day),
         cmocka_unit_test(a_decision_shows_fees_that_nobody_entered),
         cmocka_unit_test(an_omitted_fee_is_borne),

@@ -53,7 +53,7 @@ static void offer_fees_for_claim(const struct suit_in_history *suit, json_t *fie
                            json_pack("{s:[o, o], s:{s:s, s:[s]}}", "offers",
                                      offer_json("全额", fee.full_fee),
                                      offer_json("减半", fee.halved_fee), "offers_when", "key",
-                                     "fee_kind", "is", noticed_fee_label(FEE_KIND_FIRST_INSTANCE)));
+                                     "fee_kind", "is", fee_kind_label(FEE_KIND_FIRST_INSTANCE)));
 }
 
 static void prefill_payment(const struct noticed_fees *fees, json_t *fields)
@@ -61,7 +61,7 @@ static void prefill_payment(const struct noticed_fees *fees, json_t *fields)
     const struct noticed_fee *fee = noticed_fees_most_urgent(fees);
     if (fee == NULL || fees->other == OTHER_NOTICE_DUE) return;
     json_object_set_new(find_form_field(fields, "fee_kind"), "known",
-                        json_string(noticed_fee_label(fee->kind)));
+                        json_string(fee_kind_label(fee->kind)));
     json_object_update_new(find_form_field(fields, "sum"),
                            JSON_OBJECT_OF(PUT("known", money_of_fen(fee->rest)),
                                           PUT("hint", "请按实付金额填写，不足的部分继续待缴。")));

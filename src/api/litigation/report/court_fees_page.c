@@ -47,6 +47,15 @@ static void court_fee_lists_fini(struct court_fee_lists *sheet)
     buf_fini(&sheet->refund_rows);
 }
 
+/* Whoever pays a fee of unknown amount also says which kind it is. */
+static enum gz_err add_kinds_to_choose(struct buf *list)
+{
+    TRY(buf_add_str(list, ",\"fee_kinds\":["));
+    for (enum fee_kind kind = FEE_KIND_UNSTATED + 1; kind < FEE_KINDS_N; kind++)
+        TRY(buf_add_all(list, "\"", fee_kind_label(kind), kind + 1 < FEE_KINDS_N ? "\"," : "\"]"));
+    return GZ_OK;
+}
+
 static enum gz_err add_fee_row(const struct suit_report_entry *s, struct court_fee_row row,
                                struct buf *list)
 {
@@ -58,7 +67,8 @@ static enum gz_err add_fee_row(const struct suit_report_entry *s, struct court_f
                     row.is_late ? "true" : "false", ",\"", row.extra_field_name, "\":"));
     TRY(json_add_string(bytes_str(row.extra_field_value), list));
     if (row.kind != FEE_KIND_UNSTATED)
-        TRY(buf_add_all(list, ",\"fee_kind\":\"", noticed_fee_label(row.kind), "\""));
+        TRY(buf_add_all(list, ",\"fee_kind\":\"", fee_kind_label(row.kind), "\""));
+    else if (row.amount < 0) TRY(add_kinds_to_choose(list));
     if (row.movable > 0)
         TRY(buf_add_all(list, ",\"movable\":\"", format_fen_as_yuan(row.movable).text, "\""));
     if (row.voucher_number != NULL) {

@@ -129,7 +129,7 @@ static enum gz_err check_other_loan_lacks_notice(const void                   *c
         if (fee->kind == n->sum.kind &&
             (noticed_fee_is_open(fee) || days_since_1970_or_zero(fee->on) == n->day))
             return refuse_all(n->request->why, GZ_CONFLICT, "本案的另一笔贷款已登记",
-                              noticed_fee_label(fee->kind), "：一案的费用只在其中一笔登记全额");
+                              fee_kind_label(fee->kind), "：一案的费用只在其中一笔登记全额");
     return GZ_OK;
 }
 
@@ -145,7 +145,7 @@ static enum gz_err check_notice_is_new(const struct new_notice *n)
                           "该日的缴费通知已登记：补填或修改种类、金额的，请更正原记录");
     if (n->old != NULL && n->old->sum.kind == n->sum.kind) return GZ_OK;
     if (has_open_notice_of_kind(n))
-        return refuse_all(x->why, GZ_CONFLICT, "本案已有未缴清的", noticed_fee_label(n->sum.kind),
+        return refuse_all(x->why, GZ_CONFLICT, "本案已有未缴清的", fee_kind_label(n->sum.kind),
                           "通知：补填金额、法院更改金额或要求补交的，请将原记录更正为应缴的总额");
     return entered_case_number_visit_joined(x, n->suit, check_other_loan_lacks_notice, n);
 }
@@ -286,7 +286,7 @@ enum gz_err entered_fee_ask_about_sum(const struct deadline_action_request *x,
     if (maximum == 0 || sum.fen <= maximum + FEE_ROUNDING_FEN || was_asked ||
         json_object_get(x->entry, FEE_REASON_KEY) != NULL)
         return GZ_OK;
-    TRY(buf_add_all(x->why, "“金额（元）”超过", noticed_fee_label(sum.kind), "的法定上限 "));
+    TRY(buf_add_all(x->why, "“金额（元）”超过", fee_kind_label(sum.kind), "的法定上限 "));
     TRY(money_add_grouped(money_of_fen(maximum), x->why));
     return refuse(x->why, GZ_CONFLICT,
                   " 元：请核对种类和金额；确属无误的，请经办人在本案登记，并填写“" FEE_REASON_LABEL

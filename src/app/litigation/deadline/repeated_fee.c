@@ -59,8 +59,7 @@ static enum gz_err ask_about_notices(const void *ctx, const struct suit_in_histo
             continue;
         return refuse_all(q->request->why, GZ_CONFLICT, is_own ? "本案" : "本案的另一笔贷款",
                           "已登记 ", iso_date_text_of(e->on).text, " 收到的",
-                          e->sum.kind == FEE_KIND_UNSTATED ? "缴费"
-                                                           : noticed_fee_label(e->sum.kind),
+                          e->sum.kind == FEE_KIND_UNSTATED ? "缴费" : fee_kind_label(e->sum.kind),
                           "通知，可能是同一笔费用：是同一笔的，请更正原记录；"
                           "是另一笔的，请填写“" FEE_REASON_LABEL "”");
     }

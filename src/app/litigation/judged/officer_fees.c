@@ -20,7 +20,7 @@ static enum gz_err note_if_omitted(struct officer_form *f, enum fee_kind kind,
     if (paid == 0 ||
         decision_reading_value(f->beside.form.reading, field, 0).state != READING_SILENT)
         return GZ_OK;
-    TRY(buf_add_all(&note, "文书未处理本行已缴的", noticed_fee_label(kind), " "));
+    TRY(buf_add_all(&note, "文书未处理本行已缴的", fee_kind_label(kind), " "));
     TRY(money_add_grouped(money_of_fen(paid), &note));
     TRY(buf_add_str(&note, " 元，该款将由本行负担：起诉时已请求的，可以申请法院补正。"));
     if (f->notes == NULL) f->beside.form.notes = f->notes = json_array();

@@ -48,13 +48,12 @@ export const FEE_LISTS = {
 }
 
 export const IN_PART = '尚有余款待退'
-const FEE_KINDS = ['一审受理费', '上诉费', '保全费', '公告费', '其他费用']
 /** A suit has a row for each kind of fee that its notices state. */
 export const feeKey = ({ suit, fee_kind: kind }: CourtFee) =>
   kind ? `${suit.reference}:${kind}` : suit.reference
 /** Asks for the amount of a refund, or of a fee that only a paper notice states. */
 export const feeSumFields = (fee: CourtFee): Field[] => {
-  const { suit, cause, amount, fee_kind: kind } = fee
+  const { suit, cause, amount, fee_kind: kind, fee_kinds: choices = [] } = fee
   const field = (key: string, label: string) => ({
     key: `${key}:${feeKey(fee)}`,
     label,
@@ -63,8 +62,7 @@ export const feeSumFields = (fee: CourtFee): Field[] => {
   const heading = [suit.borrower, suit.case_number, kind].filter(Boolean).join(' ')
   const sum: Field = { ...field('sum', '金额（元）'), kind: 'money', known: amount, heading }
   if (kind) return [{ ...sum, label: '实付金额（元）', optional: false }]
-  if (!cause)
-    return amount ? [] : [sum, { ...field('kind', '费用种类'), kind: 'choice', choices: FEE_KINDS }]
+  if (!cause) return amount ? [] : [sum, { ...field('kind', '费用种类'), kind: 'choice', choices }]
   const hint = '未选择时，少于预计金额的继续列入待退费。'
   return [
     sum,

@@ -97,14 +97,9 @@ void manual_entries_fini(struct manual_entries *list)
 
 struct entered_fee_sum manual_entry_fee_sum(const json_t *fields)
 {
-    const char *const *codes = manual_entry_field_by_key("fee_kind")->choice_codes;
-    const char        *said = json_member_str(fields, "fee_kind");
-    enum fee_kind      kind = FEE_KIND_OTHER;
-    while (kind > FEE_KIND_UNSTATED && strcmp(said, noticed_fee_label(kind)) != 0 &&
-           strcmp(said, codes[kind - 1]) != 0)
-        kind--;
     return (struct entered_fee_sum){money_fen(json_member_money(fields, "sum")),
-                                    money_fen(json_member_money(fields, "extra")), kind,
+                                    money_fen(json_member_money(fields, "extra")),
+                                    fee_kind_named(json_member_str(fields, "fee_kind")),
                                     json_member_is(fields, "rest", FEE_REFUND_IN_PART),
                                     json_member_str(fields, "payment_code")};
 }
@@ -235,10 +230,4 @@ enum gz_err manual_entries_read(struct db *db, const struct loan_facts *f,
     *out = list;
     list = (struct manual_entries){0};
     return GZ_OK;
-}
-
-const char *noticed_fee_label(enum fee_kind kind)
-{
-    static const char *const labels[] = {"", FEE_KIND_LABELS};
-    return (size_t)kind < COUNT_OF(labels) ? labels[kind] : "";
 }

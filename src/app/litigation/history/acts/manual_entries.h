@@ -88,6 +88,4 @@ void                   manual_entries_fini(struct manual_entries *list);
 enum gz_err            manual_entries_read(struct db *db, const struct loan_facts *f,
                                            struct manual_entries *out);
 
-const char *noticed_fee_label(enum fee_kind kind);
-
 #define UNKNOWN_DAY_CODE "day_unknown"
