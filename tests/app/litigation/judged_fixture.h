@@ -92,7 +92,8 @@ static inline bool is_typed_from_scratch(const struct judgment_entry_request *x)
 {
     DEFER(officer_form_fini) struct officer_form f = {0};
     assert_ok(officer_form_open(&x->suit, DECIDED_BY_JUDGMENT, &f, x->why));
-    return !paper_form_is_readable(&f.beside.form) && x->suit.debt->suit->court_part == NULL &&
+    return !paper_form_is_readable(&f.beside.form) &&
+           x->suit.debt->suit->built->court_part == NULL &&
            judgment_last_entered_operative_part(x->suit.history, x->suit.reference) == NULL;
 }
 

@@ -94,7 +94,7 @@ static void add_waived_appeal(const struct post_judgment_context *o, struct date
                               struct post_judgment_stage *stage)
 {
     const struct suit_in_history      *suit = o->suit.debt->suit;
-    const struct court_operative_part *sent = suit->court_part;
+    const struct court_operative_part *sent = suit->built->court_part;
     const int32_t                      day = days_since_1970_or_zero(on);
     const struct date corrected_on = correcting_ruling_last_day(suit->course.corrections);
     const bool        is_corrected = days_since_1970_or_zero(corrected_on) >= day ||

@@ -211,7 +211,7 @@ enum gz_err deadline_view_json(const struct litigation_context *l, struct loaded
     POOL_EACH(entry, o->loan->manual_entries)
         json_array_append_new(entered, deadline_view_entry_json(l->db, o, entry));
     json_t *acts = buttons_to_enter_all_loan_events_json(o, buf_bytes(&events), possible);
-    if (!o->loan->history->ledger_questions.is_open &&
+    if (!o->loan->history->built->ledger_questions.is_open &&
         json_array_append_new(acts, discrepancy_question_offer_assignment(o)) == 0)
         (void)json_array_append_new(possible, json_string("assign"));
     *out = JSON_OBJECT_OF(

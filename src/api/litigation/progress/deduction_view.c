@@ -42,7 +42,7 @@ void deduction_view_offer_correction(const struct post_judgment_context *o,
 void deduction_view_offer_closing(const struct post_judgment_context *o, const char *line_key,
                                   json_t *actions)
 {
-    POOL_EACH(line, o->suit.debt->suit->places->newest.places.lines)
+    POOL_EACH(line, o->suit.debt->suit->built->places->newest.places.lines)
         if (strcmp(line->key, line_key) == 0 && bookings_may_take_line(line))
             post_judgment_add_action_button(
                 o, actions,
@@ -74,7 +74,7 @@ void deduction_view_add_lines(const struct post_judgment_context *o,
                               struct post_judgment_stage         *stage)
 {
     DEFER(wiped_buf_fini) struct buf list = {0};
-    const struct payment_places     *places = o->suit.debt->suit->places;
+    const struct payment_places     *places = o->suit.debt->suit->built->places;
     if (payment_places_name_deducted(o->suit.debt->suit, &list) == GZ_OK && list.n > 0)
         post_judgment_stage_add_labelled_row(stage, "判项已扣除", json_of_bytes(buf_bytes(&list)));
     POOL_EACH(line, places->newest.places.lines) add_open_line(o, line, stage->items);

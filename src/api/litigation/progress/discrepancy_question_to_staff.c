@@ -82,7 +82,7 @@ struct unresolved_suit_question question_to_staff_about_discrepancy(
 
 json_t *discrepancy_question_offer_assignment(const struct deadline_action_context *o)
 {
-    const struct ledger_questions *questions = &o->loan->history->ledger_questions;
+    const struct ledger_questions *questions = &o->loan->history->built->ledger_questions;
     if (questions->n == 0 || !account_role_allows(o->who, ACT_SUIT_CONFIRM)) return NULL;
     return ui_action_button_json(&(struct ui_action_button){
         "assign", .name = questions->is_open ? "划分记录" : "重新划分记录",

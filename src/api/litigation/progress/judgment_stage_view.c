@@ -412,7 +412,7 @@ static void offer_to_adopt_court_judgment_terms(const struct post_judgment_conte
  * with data from the court. */
 static json_t *why_judgment_form_not_prefilled(const struct judgment_debt_summary *debt)
 {
-    const struct court_operative_part *court_terms = debt->suit->court_part;
+    const struct court_operative_part *court_terms = debt->suit->built->court_part;
     if (court_terms != NULL && court_terms->state == COURT_PART_UNUSABLE)
         return json_sprintf("%s：未据此预填，请对照文书登记。", court_terms->unusable_reason);
     if (court_terms != NULL && court_terms->state == COURT_PART_NOT_DOWNLOADED)
@@ -434,7 +434,7 @@ static void fill_stage_with_entered_operative_part(const struct post_judgment_co
                                                    struct post_judgment_stage         *stage)
 {
     const struct judgment_debt_summary *debt = o->suit.debt;
-    const struct court_operative_part  *court_terms = debt->suit->court_part;
+    const struct court_operative_part  *court_terms = debt->suit->built->court_part;
     const bool is_less = debt->decision_kind != DECIDED_BY_SETTLEMENT && debt->is_less_than_claimed;
     const bool is_twice = debt->suit->fees.account.has_doubtful_refund;
     const bool is_due = debt->suit->part_due_on.year != 0;

@@ -235,7 +235,7 @@ struct unresolved_suit_questions list_unresolved_suit_questions(const struct loa
         add_question_on_end_of_freeze(&x);
         add_question_on_lifting_freezes(&x, &is_frozen);
     }
-    POOL_EACH(record, loan->history->ambiguous_party_records)
+    POOL_EACH(record, loan->history->built->ambiguous_party_records)
         add_ambiguous_party_question(&x, record);
     return x.list;
 }

@@ -779,7 +779,7 @@ enum gz_err assign_party_to_ambiguous_record(struct deadline_action_request *x)
                                     .field = BYTES_LIT(PARTY_NUMBER_FIELD),
                                     .proof = x->scan};
     bool                       is_unclear = false;
-    POOL_EACH(one, history->ambiguous_party_records)
+    POOL_EACH(one, history->built->ambiguous_party_records)
         is_unclear |= !one->is_transfer && bytes_equal_c_string(c.record, one->record_id);
     if (!is_unclear) return refuse(x->why, GZ_CONFLICT, DECIDED_MEANWHILE);
     TRY(manual_entry_parse_party_and_reason(history, x->input, &x->entry, x->why));

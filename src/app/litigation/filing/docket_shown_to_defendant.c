@@ -182,7 +182,7 @@ enum gz_err defendant_docket_add_staff_entries(struct suit_as_filed      *suit,
     POOL_EACH(e, history->events)
         entered += e->record != NULL && code_of_event[e->kind] != DOCKET_OTHER &&
                    bytes_equal_c_string(e->suit, suit->reference);
-    const bool has_overruled = history->checks.date_overrides.n > 0;
+    const bool has_overruled = history->built->date_overrides.n > 0;
     if (entered == 0 && !has_overruled) return GZ_OK;
     struct docket_entry *room = pool_alloc(&suit->pool, (d->n + entered + 1) * sizeof *room);
     if (room == NULL) return GZ_MEMORY;

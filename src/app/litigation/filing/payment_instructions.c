@@ -209,10 +209,10 @@ static struct fee_order find_fee_order(const struct loan_as_seen_by_debtor *l, c
     const bool is_over = c->debt.sums.paid_on != OWED_NEVER || c->debt.is_enforced_with_shortfall ||
                          c->party_share.liability == LIABLE_NONE;
     if ((sent == NULL && !is_direct) || debt_stop_has_cause(held, STOP_PAPER_DIFFERS) ||
-        (sent != NULL && held->court_part->differs_since.year != 0))
+        (sent != NULL && held->built->court_part->differs_since.year != 0))
         return (struct fee_order){.payee = is_over ? FEE_PAYEE_NONE : FEE_PAYEE_UNKNOWN};
     struct operative_part part = is_direct ? *held->part : *sent;
-    const int64_t         to_court = sent == NULL ? 0 : held->court_part->fee_payable_to_court;
+    const int64_t to_court = sent == NULL ? 0 : held->built->court_part->fee_payable_to_court;
     if (to_court > 0) {
         const int64_t to_bank = is_over ? 0 : part.sums.fee;
         part = *sent;

@@ -14,7 +14,7 @@ static const struct form_choice note_choices[] = {
 
 static void define_form(const struct loan_history *h, struct form *form)
 {
-    POOL_EACH(q, h->ledger_questions) {
+    POOL_EACH(q, h->built->ledger_questions) {
         DEFER(json_unref) json_t *label =
             json_sprintf("%s %s", q->is_note ? "借据" : "借款人", q->subject);
         const struct form_field f = {q->key, json_string_value(label), TYPED_CHOICE,
@@ -43,7 +43,7 @@ static enum gz_err encode_answers(const struct loan_history *h, const struct for
                                   json_t *answers, struct buf *why)
 {
     bool has_other_borrower = false;
-    POOL_EACH(q, h->ledger_questions) {
+    POOL_EACH(q, h->built->ledger_questions) {
         const bool is_own = json_member_is(form->values, q->key, "own");
         has_other_borrower |= !q->is_note && !is_own;
         if (q->is_note && !is_own && !has_other_borrower)
@@ -71,7 +71,7 @@ enum gz_err ledger_assignment_record(struct deadline_action_request *x)
     DEFER(form_fini) struct form form = {.body = x->input};
     const struct loan_facts     *f = &x->deadlines->facts;
     DEFER(json_unref) json_t    *answers = json_object();
-    if (h->ledger_questions.n == 0)
+    if (h->built->ledger_questions.n == 0)
         return refuse(x->why, GZ_CONFLICT, "该笔贷款的记录与台账没有冲突：请刷新页面");
     define_form(h, &form);
     TRY(form_finish_and_report_errors(&form, x->why));

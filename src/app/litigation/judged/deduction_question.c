@@ -51,12 +51,13 @@ struct deduction_question deduction_question_of_part(const struct decided_suit_c
 bool deduction_question_may_correct(const struct suit_in_history  *suit,
                                     const struct received_payment *m)
 {
-    if (suit->places == NULL || suit->places->newest.is_balance || m->amount == 0) return false;
+    if (suit->built->places == NULL || suit->built->places->newest.is_balance || m->amount == 0)
+        return false;
     if (upgrade_mark_is_paid(&suit->upgrade) || m->place == PAYMENT_UNPLACED ||
         m->place == PAYMENT_ASKED)
         return false;
     return m->place != PAYMENT_AFTER_SUMS ||
-           received_payment_day_after(m, 0) <= suit->places->newest.start.made_on;
+           received_payment_day_after(m, 0) <= suit->built->places->newest.start.made_on;
 }
 
 struct deduction_question deduction_question_of_case(const struct decided_suit_context *s,
@@ -66,16 +67,16 @@ struct deduction_question deduction_question_of_case(const struct decided_suit_c
     const struct suit_in_history  *suit = s->debt->suit;
     const struct received_payment *m = booked_payments_find(suit, payment);
     struct bookings                asked = {0};
-    if (suit->places == NULL || suit->places->entry == NULL)
+    if (suit->built->places == NULL || suit->built->places->entry == NULL)
         return (struct deduction_question){.record = ""};
-    const struct placed_start *placed = &suit->places->newest;
+    const struct placed_start *placed = &suit->built->places->newest;
     if (payment[0] == 0) asked = payment_places_asked(placed, pool);
-    POOL_EACH(b, suit->places->books.all)
+    POOL_EACH(b, suit->built->places->books.all)
         if (m != NULL && strcmp(b->record, payment) == 0 && deduction_question_may_correct(suit, m))
             POOL_APPEND(pool, asked, b);
     struct deduction_question q =
         question_about(*placed, asked, account_role_allows(who, ACT_SUIT_CONFIRM), pool);
-    q.record = suit->places->entry->record;
+    q.record = suit->built->places->entry->record;
     q.asks_for_lines = placed->lacks_lines && payment[0] == 0;
     return q;
 }
@@ -372,7 +373,7 @@ struct dated_sums deduction_question_repaid_principal(const struct decided_suit_
 static enum gz_err store_answer(struct judgment_entry_request *x, const struct debt_start *said,
                                 json_t *entry, const char *title)
 {
-    TRY(json_put(entry, "about", json_string(x->suit.debt->suit->places->entry->record)));
+    TRY(json_put(entry, "about", json_string(x->suit.debt->suit->built->places->entry->record)));
     TRY(json_put(entry, "placements", placements_encode(said)));
     return store_judgment_record(
         x, entry,

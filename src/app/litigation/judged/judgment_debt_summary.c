@@ -272,7 +272,7 @@ const struct operative_part *judgment_debt_summary_full_win(const struct judgmen
         d->suit->course.corrections.n > 0 || court_operative_part_has_unseen_warning(d->suit, NULL))
         return NULL;
     if (d->operative_part != NULL && (d->suit->part_due_on.year != 0 || d->is_less_than_claimed ||
-                                      d->suit->court_part->differences[0] != 0))
+                                      d->suit->built->court_part->differences[0] != 0))
         return NULL;
     if (d->claim.has_unread_amendment || d->claim.has_own_claims) return NULL;
     if (p->days_to_pay > USUAL_DAYS_TO_PAY_MAX || has_worded_orders(&d->claim, p->other))
@@ -315,8 +315,8 @@ static enum gz_err set_debt_from_operative_part(const struct loan_history    *hi
 static bool is_recovered_by_suit(const struct suit_in_history  *suit,
                                  const struct received_payment *m)
 {
-    return m->place != PAYMENT_IN_CLAIM || suit->places == NULL ||
-           days_since_1970_or_zero(m->on) > suit->places->last_before_suit;
+    return m->place != PAYMENT_IN_CLAIM || suit->built->places == NULL ||
+           days_since_1970_or_zero(m->on) > suit->built->places->last_before_suit;
 }
 
 enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struct loaded_suit *s,

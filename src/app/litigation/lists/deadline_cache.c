@@ -185,7 +185,7 @@ static enum gz_err give_empty_outline(struct db *db, struct cached_loan *h)
 {
     struct matter m;
     TRY(read_loan_row_or_empty_if_corrupt(db, h->id, &m));
-    h->outline = loan_history_new();
+    h->outline = loan_history_new_cached();
     if (h->outline == NULL) return GZ_MEMORY;
     h->outline->id = pool_copy_string(&h->outline->pool, bytes_str(m.handle));
     return loan_history_check_out_of_memory(h->outline);

@@ -63,7 +63,7 @@ static inline void assert_asked(struct judged_desk *d, const char *days)
     char got[256] = "";
     assert_int_equal(is_asked(d), days[0] != 0);
     const struct bookings asked =
-        payment_places_asked(&d->debt.suit->places->newest, &d->debt.pool);
+        payment_places_asked(&d->debt.suit->built->places->newest, &d->debt.pool);
     POOL_EACH(b, asked)
         (void)sprintf(got + strlen(got), "%s%s", got[0] == 0 ? "" : " ",
                       iso_date_text_of(date_of_days(b->day)).text + strlen("2025-"));

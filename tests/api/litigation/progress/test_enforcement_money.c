@@ -42,6 +42,7 @@ static enum debt_stop_cause stop_of(struct judged_desk *d)
     assert_ok(loan_history_decode(kept, &cached));
     DEFER(json_unref) json_t *again = loan_history_encode(cached);
     assert_true(json_equal(kept, again));
+    assert_true(cached->built == NULL && cached->suits.all->built == NULL);
     assert_ok(stopped_debt_provisional(cached, (struct debt_suit_and_party_filter){0}, cached->day,
                                        &debt));
     assert_int_equal(debt.sums.total, d->debt.owed.total);

@@ -193,10 +193,10 @@ static void what_a_balance_did_not_know_stops_the_sum_again(void **state)
     PAY(&d, "06-30", "7000");
     assert_true(owed_today(&d) == STOPPED && has_task(&d, CHECK_SUM_STOPPED));
     assert_int_equal(try_as(&d, &reviewer, balance_entry_agree_no_change, STOP), GZ_CONFLICT);
-    const struct placed_start *placed = &d.debt.suit->places->newest;
+    const struct placed_start *placed = &d.debt.suit->built->places->newest;
     DEFER(json_unref) json_t  *answer =
         json_sprintf("{'payment.1':'deducted','asked':'%s'}",
-                     payment_places_digest(placed, d.debt.suit->places->entry->record).text);
+                     payment_places_digest(placed, d.debt.suit->built->places->entry->record).text);
     assert_ok(try_as(&d, &reviewer, deduction_question_answer, json_string_value(answer)));
     assert_int_equal(owed_today(&d), 5008750);
     PAY(&d, "07-01", "2");

@@ -94,7 +94,7 @@ static void a_notice_with_a_strangers_number_is_a_question(void **state)
     size_t                                        demands_n = 0;
     POOL_EACH(e, h->events) demands_n += e->kind == EVENT_DEMAND;
     assert_int_equal(demands_n, 1);
-    assert_int_equal(h->ambiguous_party_records.n, 1);
+    assert_int_equal(h->built->ambiguous_party_records.n, 1);
     assert_int_equal(h->unclear_on.day, 1);
 }
 

@@ -107,7 +107,7 @@ static enum gz_err ask_loans_of_case(struct other_loans *x, const struct suit_in
     x->are_over = !shared_case_is_too_large(x->asker, suit->reference);
     if (c != NULL) {
         x->are_over = !c->lacks_a_loan;
-        POOL_EACH(loan, c->loans) TRY(ask_loan(x, loan->id, x->asker->shared_cases));
+        POOL_EACH(loan, c->loans) TRY(ask_loan(x, loan->id, x->asker->built->shared_cases));
     }
     TRY(case_identity_of_suit(x->l->bank, x->asker, suit, &id));
     POOL_EACH(number, id.numbers) {

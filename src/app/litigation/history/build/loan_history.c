@@ -60,10 +60,10 @@ static enum gz_err build_with_served_complaints(const struct history_request *r,
     struct loan_calc_result                       claim = {0};
     const char                                   *why;
     TRY(run_history_pass(r, s, out));
-    if ((*out)->served_complaints.n == 0 || input.served_complaints.n > 0) return GZ_OK;
+    if ((*out)->built->served_complaints.n == 0 || input.served_complaints.n > 0) return GZ_OK;
     first = *out;
     *out = NULL;
-    input.served_complaints = first->served_complaints;
+    input.served_complaints = first->built->served_complaints;
     if (loan_calculate_claim(&input, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
     struct loan_sources told = *s;
     told.input = &input;
@@ -143,7 +143,8 @@ enum gz_err loan_history_build_beside(const struct litigation_context *l, struct
                                       const struct loan_history *sibling, struct loan_history **out)
 {
     return calculate_debt_and_build_history(
-        (struct history_request){l, f, suit, .cases = sibling->shared_cases}, sibling->day, out);
+        (struct history_request){l, f, suit, .cases = sibling->built->shared_cases}, sibling->day,
+        out);
 }
 
 static bool were_records_awaiting_cosignature_omitted(const struct loan_facts *f)

@@ -360,7 +360,7 @@ void shared_case_add_to_history(struct shared_cases *cases, struct loan_history 
 {
     if (cases == NULL) return;
     cases->holders++;
-    h->shared_cases = cases;
+    h->built->shared_cases = cases;
     POOL_EACH(suit, h->suits) {
         const struct shared_case *c = shared_case_of_suit(h, suit->reference);
         if (c == NULL) continue;

@@ -457,7 +457,7 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
 
 enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
 {
-    DEFER(loan_history_free) struct loan_history *h = loan_history_new();
+    DEFER(loan_history_free) struct loan_history *h = loan_history_new_cached();
     const char                                   *reference;
     json_t                                       *cached;
     if (!json_is_object(json)) return GZ_CORRUPT;
@@ -585,7 +585,7 @@ static void copy_outline_of_suit(const struct suit_in_history *from, struct memo
 
 enum gz_err loan_history_outline(const struct loan_history *whole, struct loan_history **out)
 {
-    DEFER(loan_history_free) struct loan_history *h = loan_history_new();
+    DEFER(loan_history_free) struct loan_history *h = loan_history_new_cached();
     if (h == NULL) return GZ_MEMORY;
     copy_mapped_members(loan_members, whole, &h->pool, h);
     COPY_LIST(whole, h, suits, suit_members, &h->pool);

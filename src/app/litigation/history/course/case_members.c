@@ -14,8 +14,8 @@ const struct case_loan *shared_case_find_loan(const struct shared_case *c, const
 static const struct shared_case *find_case_of_suit(const struct loan_history *h,
                                                    const char                *reference)
 {
-    if (h->shared_cases == NULL) return NULL;
-    POOL_EACH(c, *h->shared_cases)
+    if (h->built->shared_cases == NULL) return NULL;
+    POOL_EACH(c, *h->built->shared_cases)
         if ((c->loans.n > 1 || c->lacks_a_loan) && shared_case_find_loan(c, reference) != NULL)
             return c;
     return NULL;

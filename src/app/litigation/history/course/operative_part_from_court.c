@@ -10,33 +10,34 @@
 bool court_operative_part_is_in_state(const struct suit_in_history   *suit,
                                       enum court_operative_part_state state)
 {
-    return suit->court_part != NULL && suit->court_part->state == state;
+    return suit->built->court_part != NULL && suit->built->court_part->state == state;
 }
 
 const char *court_operative_part_file_digest(const struct suit_in_history *suit)
 {
     const bool is_seen = court_operative_part_is_in_state(suit, COURT_PART_READY) ||
                          court_operative_part_is_in_state(suit, COURT_PART_UNUSABLE);
-    return is_seen ? suit->court_part->digest : "";
+    return is_seen ? suit->built->court_part->digest : "";
 }
 
 const struct operative_part *court_operative_part_if_ready(const struct suit_in_history *suit)
 {
-    return court_operative_part_is_in_state(suit, COURT_PART_READY) ? &suit->court_part->part
+    return court_operative_part_is_in_state(suit, COURT_PART_READY) ? &suit->built->court_part->part
                                                                     : NULL;
 }
 
 const char *court_operative_part_digest(const struct suit_in_history *suit)
 {
     return court_operative_part_has_unseen_warning(suit, NULL)
-               ? suit->court_part->warned_digest
+               ? suit->built->court_part->warned_digest
                : court_operative_part_file_digest(suit);
 }
 
 bool court_operative_part_has_unseen_warning(const struct suit_in_history *suit,
                                              const struct judgment_entry  *entry)
 {
-    const char *warned = suit->court_part == NULL ? "" : suit->court_part->warned_digest;
+    const char *warned =
+        suit->built->court_part == NULL ? "" : suit->built->court_part->warned_digest;
     return warned[0] != 0 && (entry == NULL || strcmp(entry->court_file_digest, warned) != 0);
 }
 
@@ -54,7 +55,7 @@ const struct court_operative_part *court_operative_part_to_prefill(
     const struct suit_in_history *suit)
 {
     return court_operative_part_is_in_state(suit, COURT_PART_READY) && suit->part_due_on.year != 0
-               ? suit->court_part
+               ? suit->built->court_part
                : NULL;
 }
 
@@ -90,7 +91,7 @@ static enum gz_err describe_awarded_sum_differences(const struct suit_in_history
                                                     struct buf                   *out)
 {
     const struct operative_part split =
-        with_lump_split_as_entered(suit->court_part->part, suit->part->sums);
+        with_lump_split_as_entered(suit->built->court_part->part, suit->part->sums);
     const struct operative_part *court = &split, *entered = suit->part;
     POOL_EACH(f, operative_part_fields)
         if (f->section == SECTION_SUMS)
@@ -102,7 +103,7 @@ static enum gz_err describe_awarded_sum_differences(const struct suit_in_history
     TRY(describe_sum_difference("被告向本行支付的诉讼费", court->sums.fee, entered->sums.fee, out));
     TRY(describe_sum_difference("本行负担的诉讼费", court->own_fee,
                                 entered->own_fee < 0 ? 0 : entered->own_fee, out));
-    TRY(describe_sum_difference("逾期违约金", suit->court_part->terms.late.fixed_amount,
+    TRY(describe_sum_difference("逾期违约金", suit->built->court_part->terms.late.fixed_amount,
                                 suit->judged.terms.late.fixed_amount, out));
     return describe_day_difference("计息截止日", court->counted_until, entered->counted_until, out);
 }
@@ -198,7 +199,7 @@ static bool repeats_entered_contract(const struct suit_in_history *suit)
     DEFER(pool_fini) struct memory_pool pool = {0};
     const struct judged_contract       *entered = &suit->judged.contract;
     if (entered->claim == NULL) return false;
-    const struct continuation     c = {&suit->court_part->part, entered->judged,
+    const struct continuation     c = {&suit->built->court_part->part, entered->judged,
                                        .complaint = entered->claim->notes};
     const struct continued_claim *court = continued_claim_make(&c, &pool);
     return court != NULL && court->ceiling == entered->claim->ceiling &&
@@ -208,8 +209,8 @@ static bool repeats_entered_contract(const struct suit_in_history *suit)
 
 static bool awards_same_interest(const struct suit_in_history *suit)
 {
-    const struct operative_part      *court = &suit->court_part->part, *entered = suit->part;
-    const struct judgment_debt_terms *a = &suit->court_part->terms, *b = &suit->judged.terms;
+    const struct operative_part      *court = &suit->built->court_part->part, *entered = suit->part;
+    const struct judgment_debt_terms *a = &suit->built->court_part->terms, *b = &suit->judged.terms;
     return (leaves_values_to_contract(court)
                 ? operative_part_follows_periods(court->periods, entered->periods)
                 : has_same_stages(a, b) || repeats_entered_contract(suit)) &&
@@ -231,8 +232,8 @@ static bool grants_same_priorities(const struct operative_part *court,
 static enum gz_err describe_judgment_term_differences(const struct suit_in_history *suit,
                                                       struct buf                   *out)
 {
-    const struct operative_part      *court = &suit->court_part->part, *entered = suit->part;
-    const struct judgment_debt_terms *a = &suit->court_part->terms, *b = &suit->judged.terms;
+    const struct operative_part      *court = &suit->built->court_part->part, *entered = suit->part;
+    const struct judgment_debt_terms *a = &suit->built->court_part->terms, *b = &suit->judged.terms;
     const struct {
         const char *name;
         bool        is_same;
@@ -283,12 +284,12 @@ enum gz_err operative_part_describe_differences(const struct loan_history    *h,
 {
     TRY(describe_awarded_sum_differences(suit, out));
     TRY(describe_judgment_term_differences(suit, out));
-    POOL_EACH(one, suit->court_part->part.liable)
+    POOL_EACH(one, suit->built->court_part->part.liable)
         TRY(describe_liability_difference(loan_history_party_by_key(h, one->key)->label, one,
                                           suit->part, out));
     POOL_EACH(one, suit->part->liable) {
         bool is_named = one->liability == LIABLE_NONE;
-        POOL_EACH(other, suit->court_part->part.liable)
+        POOL_EACH(other, suit->built->court_part->part.liable)
             is_named |= strcmp(other->key, one->key) == 0;
         if (!is_named)
             TRY(buf_add_all(out, "法院的判项未涉及", loan_history_party_by_key(h, one->key)->label,

@@ -16,9 +16,9 @@ bool paper_doubts_is_shown(const struct operative_part *p)
 static const struct operative_part *find_marked_part(const struct suit_in_history *suit,
                                                      const struct judgment_entry  *entry)
 {
-    if (entry == NULL) return &suit->court_part->part;
+    if (entry == NULL) return &suit->built->court_part->part;
     const struct operative_part *sent = court_operative_part_if_ready(suit);
-    const bool repeats_court = sent != NULL && suit->court_part->differences[0] == 0;
+    const bool repeats_court = sent != NULL && suit->built->court_part->differences[0] == 0;
     return repeats_court && paper_doubts_is_shown(sent) ? sent : entry->part;
 }
 
@@ -94,7 +94,7 @@ enum gz_err paper_doubts_describe_for_reviewer(const struct suit_in_history *sui
     if (sent != NULL) TRY(describe_remarks("法官核对文书时：", sent->outcome, out));
     if (entry == NULL) return GZ_OK;
     /* Values that the judge has confirmed keep his mark, but need no reviewer at the bank. */
-    const bool is_from_court = sent != NULL && suit->court_part->differences[0] == 0;
+    const bool is_from_court = sent != NULL && suit->built->court_part->differences[0] == 0;
     if (entry->statement[0] != 0 && !is_from_court && !paper_doubts_is_shown(entry->part))
         TRY(buf_add_str(out, "判项由经办人按本行的请求或和解方案填入，未经比对。"));
     if (entry->paper_reason[0] != 0)

@@ -74,8 +74,8 @@ struct received_decisions received_decision_list(const struct decision_shelf *sh
     const struct suit_in_history *suit =
         loan_history_suit_by_reference(shelf->history, shelf->suit);
     struct received_decisions list = {0};
-    if (suit->papers != NULL)
-        POOL_EACH(paper, *suit->papers)
+    if (suit->built->papers != NULL)
+        POOL_EACH(paper, *suit->built->papers)
             if (shows_decision(shelf, paper, instance)) POOL_APPEND(pool, list, paper);
     POOL_EACH(e, suit->entries) {
         const bool is_of_orders = e->kind == ENTRY_IS_OPERATIVE_PART || e->kind == ENTRY_IS_PAPER;
@@ -136,7 +136,7 @@ enum gz_err received_decision_gather(const struct decision_shelf *shelf, enum sc
     }
     POOL_EACH(ruling, suit->course.corrections) {
         DEFER(decision_paper_fini) struct decision_paper paper = {0};
-        const int64_t            filing_id = suit->papers == NULL ? 0 : suit->papers->filing_id;
+        const int64_t filing_id = suit->built->papers == NULL ? 0 : suit->built->papers->filing_id;
         struct received_decision copies[] = {{ruling->pdf_hash, .filing_id = filing_id},
                                              {.key = ruling->record}};
         if (!standing_papers_need_ruling(out, ruling->on, j.orders_on)) continue;

@@ -166,13 +166,13 @@ struct date due_by_complaint_service_day(const struct loan_history *h, const cha
 
 enum gz_err due_by_complaint_apply(const struct loan_history *h, struct loan_facts *f)
 {
-    if (h == NULL || h->served_complaints.n == 0) return GZ_OK;
-    const size_t             size = h->served_complaints.n * sizeof *h->served_complaints.all;
+    if (h == NULL || h->built->served_complaints.n == 0) return GZ_OK;
+    const size_t size = h->built->served_complaints.n * sizeof *h->built->served_complaints.all;
     struct served_complaint *copy = malloc(size);
     if (copy == NULL) return GZ_MEMORY;
     free(f->served_complaints.all);
-    f->served_complaints = (struct served_complaints){memcpy(copy, h->served_complaints.all, size),
-                                                      h->served_complaints.n};
+    f->served_complaints = (struct served_complaints){
+        memcpy(copy, h->built->served_complaints.all, size), h->built->served_complaints.n};
     return GZ_OK;
 }
 

@@ -278,6 +278,7 @@ static bool awaits_adoption_of_court_part(const struct loan_history *h, const ch
 {
     if (suit == NULL) suit = loan_newest_suit_reference(h);
     return d->basis == DEBT_UNKNOWN && d->stop == NULL && !d->is_all_sold && suit != NULL &&
+           h->built != NULL && /* The cache lacks the court's part. */
            court_operative_part_to_prefill(loan_history_suit_by_reference(h, suit)) != NULL;
 }
 

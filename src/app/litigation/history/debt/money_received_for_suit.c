@@ -329,8 +329,9 @@ static int32_t first_day_payments_count_for_suit(const struct loan_history *hist
         loan_event_days_since_1970(suit_last_event_of_kinds(history, suit, ON(FILED)));
     const struct judgment_entry *last = judgment_last_entered_operative_part(history, suit);
     if (last == NULL) return filed;
-    const struct payment_places *places = loan_history_suit_by_reference(history, suit)->places;
-    int32_t                      counted = last->part->counted_until;
+    const struct payment_places *places =
+        loan_history_suit_by_reference(history, suit)->built->places;
+    int32_t counted = last->part->counted_until;
     if (places != NULL && places->last_before_suit > counted) counted = places->last_before_suit;
     return counted != 0 && counted < filed ? counted + 1 : filed;
 }

@@ -27,7 +27,7 @@ static const struct judged_balance *balance_known_to_court(const struct loan_his
     POOL_EACH(b, *s) {
         const bool is_first = known == NULL && balance_verdict_counts(b);
         if (is_first ||
-            identifier_list_contains(h->checks.verified_records, bytes_str(record_of(b))))
+            identifier_list_contains(h->built->verified_records, bytes_str(record_of(b))))
             known = b;
     }
     return known;

@@ -277,7 +277,7 @@ static enum gz_err flag_manually_entered_payoff(const struct payment_verificatio
 {
     const struct voucher_record *manual = find_manual_payoff_record(x->facts, e);
     bool                         settles;
-    if (manual == NULL || identifier_list_contains(x->history->checks.verified_records, manual->id))
+    if (manual == NULL || identifier_list_contains(x->history->built->verified_records, manual->id))
         return GZ_OK;
     if (e->kind == LOAN_KIND_STATUS) {
         discrepancy_add_to_history(
@@ -313,7 +313,7 @@ enum gz_err flag_payments_for_verification(const struct loan_facts       *f,
 
 static void add_ambiguous_party_record(struct loan_history *h, struct ambiguous_party_record record)
 {
-    POOL_APPEND(&h->pool, h->ambiguous_party_records, &record);
+    POOL_APPEND(&h->pool, h->built->ambiguous_party_records, &record);
     if (h->unclear_on.year == 0 ||
         days_since_1970_or_zero(record.on) < days_since_1970_or_zero(h->unclear_on))
         h->unclear_on = record.on;

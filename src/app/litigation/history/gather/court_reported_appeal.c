@@ -163,7 +163,7 @@ bool reported_appeal_overrules(struct loan_history *h, const struct reported_app
                                const struct loan_event *entered, struct date on, const char *text)
 {
     const struct iso_date_text day = iso_date_text_of(on);
-    POOL_EACH(chosen, h->checks.date_overrides)
+    POOL_EACH(chosen, h->built->date_overrides)
         if (strcmp(chosen->entry_record, entered->record) == 0 &&
             spaced_list_contains_word(bytes_str(chosen->overruled_court_dates),
                                       bytes_str(day.text)))
@@ -276,7 +276,7 @@ static bool apply_entered_remand(const struct loan_event *remand, struct suit_in
     const struct loan_event *retrial = find_retrial_decision(h, remand->suit, remand->on, judgment);
     if (retrial == NULL || retrial->record != NULL) {
         if (course->appeal_result > RESULT_REMANDED) return false;
-        if (suit->court_part != NULL) suit->court_part->state = COURT_PART_SUPERSEDED;
+        if (suit->built->court_part != NULL) suit->built->court_part->state = COURT_PART_SUPERSEDED;
         if (suit->state[0] != 0) suit->state = court_filing_state_name(COURT_ACCEPTED);
         course->appeal_result = RESULT_REMANDED;
         course->appeal_decided_on = remand->on;

@@ -50,7 +50,7 @@ static void manual_vs_court_date_comparison_fini(struct manual_vs_court_date_com
 static bool reviewer_prefers_staff_entry(const struct manual_vs_court_date_comparison *x,
                                          struct iso_date_text                          court_value)
 {
-    POOL_EACH(chosen, x->history->checks.date_overrides)
+    POOL_EACH(chosen, x->history->built->date_overrides)
         if (strcmp(chosen->entry_record, x->entry_record_id) == 0 && court_value.text[0] != 0 &&
             spaced_list_contains_word(bytes_str(chosen->overruled_court_dates),
                                       bytes_str(court_value.text)))

@@ -306,7 +306,7 @@ void mark_closed_suits_with_unknown_outcome(struct loan_history *history)
         suit->course.unserved.n = kept;
         if (kept == 0) suit->course.unserved_on = (struct date){0};
         suit->is_end_unknown =
-            suit->settlement_signature_record == NULL &&
+            suit->built->settlement_signature_record == NULL &&
             strcmp(suit->state, court_filing_state_name(COURT_CONCLUDED)) == 0 &&
             suit_last_event_of_kinds(history, reference,
                                      ON(DECIDED) | ON(EFFECTIVE) | ON_SUIT_ENDS) == NULL;
@@ -429,7 +429,7 @@ enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file
     const bool                 differs = on_file->status.part_differs_since.year != 0;
     const struct docket_entry *entry = decision.operative_part_entry;
     if (entry == NULL) return GZ_OK;
-    struct court_operative_part *court_part = suit->court_part =
+    struct court_operative_part *court_part = suit->built->court_part =
         pool_alloc(&h->pool, sizeof *court_part);
     if (court_part == NULL) return GZ_MEMORY;
     const char *paper = docket_entry_file_hash(docket_find_entry_with_orders_pdf(status, docket));
@@ -459,9 +459,10 @@ void received_decision_add(struct received_decision paper, struct loan_history *
                            struct suit_in_history *suit)
 {
     if (suit == NULL || paper.key[0] == 0) return;
-    if (suit->papers == NULL) suit->papers = pool_alloc(&h->pool, sizeof *suit->papers);
+    if (suit->built->papers == NULL)
+        suit->built->papers = pool_alloc(&h->pool, sizeof *suit->built->papers);
     paper.key = pool_copy_string(&h->pool, bytes_str(paper.key));
-    if (suit->papers != NULL) POOL_APPEND(&h->pool, *suit->papers, &paper);
+    if (suit->built->papers != NULL) POOL_APPEND(&h->pool, *suit->built->papers, &paper);
 }
 
 void received_decision_add_from_docket(const struct suit_as_filed *on_file, struct loan_history *h,
@@ -471,8 +472,9 @@ void received_decision_add_from_docket(const struct suit_as_filed *on_file, stru
     const struct case_decisions list = case_decisions_read(docket);
     const struct docket_entry  *decision = list.orders.newest_entry;
     if (decision == NULL) return;
-    if (suit->papers == NULL) suit->papers = pool_alloc(&h->pool, sizeof *suit->papers);
-    if (suit->papers != NULL) suit->papers->filing_id = on_file->filing_id;
+    if (suit->built->papers == NULL)
+        suit->built->papers = pool_alloc(&h->pool, sizeof *suit->built->papers);
+    if (suit->built->papers != NULL) suit->built->papers->filing_id = on_file->filing_id;
     if (list.result == RESULT_CHANGED)
         received_decision_add((struct received_decision){docket_entry_file_hash(list.first.paper),
                                                          on_file->filing_id,

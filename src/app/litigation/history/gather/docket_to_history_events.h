@@ -22,8 +22,9 @@ void        mark_closed_suits_with_unknown_outcome(struct loan_history *history)
  * claims them, and its court unless staff have named one. */
 void set_costs_of_suits_filed_on_paper(const struct loan_sources *s, struct loan_history *history);
 
-/* Sets suit->court_part if the court has sent the decision's operative part in machine-readable
- * form. The defendants in `on_file` must already be matched to the loan's parties. */
+/* Sets suit->built->court_part if the court has sent the decision's operative part in
+ * machine-readable form. The defendants in `on_file` must already be matched to the loan's parties.
+ */
 enum gz_err court_operative_part_add_to_suit(const struct suit_as_filed *on_file,
                                              struct loan_history *h, struct suit_in_history *suit);
 

@@ -186,9 +186,9 @@ static void add_reviewer_answer_to_history(const struct manual_entry *e,
         pool_copy_string(&history->pool, bytes_str(e->overruled_court_dates))};
     const struct bytes about = bytes_str(chosen.entry_record);
     if (e->review == REVIEW_PREFERS_MANUAL_ENTRY)
-        POOL_APPEND(&history->pool, history->checks.date_overrides, &chosen);
+        POOL_APPEND(&history->pool, history->built->date_overrides, &chosen);
     if (e->review == REVIEW_VERIFIED)
-        POOL_APPEND(&history->pool, history->checks.verified_records, &about);
+        POOL_APPEND(&history->pool, history->built->verified_records, &about);
     POOL_EACH(suit, history->suits)
         if (e->review == REVIEW_CONFIRMS_SHORTFALL && strcmp(suit->reference, e->suit) == 0)
             suit->difference = (struct optional_amount){true, e->shortfall};
@@ -275,7 +275,7 @@ static enum gz_err add_manual_entry_to_history(const struct manual_entry *record
     POOL_EACH(suit, history->suits)
         if (event.kind == EVENT_SETTLEMENT_SERVED && !is_remark &&
             bytes_equal_c_string(event.suit, suit->reference))
-            suit->settlement_signature_record = event.record;
+            suit->built->settlement_signature_record = event.record;
     if (loan_event_kind_is_in(&event, OF_FEES) && !apply_fee_entry(recorded, &event, history))
         return GZ_OK;
     if (event.kind == EVENT_REFUNDED && !apply_refund_entry(recorded, history)) return GZ_OK;

@@ -15,14 +15,14 @@
 enum gz_err other_borrower_add_to_history(const struct loan_facts *f, struct loan_history *h)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    h->ledger_questions = ledger_conflict_questions(f, &h->pool);
-    if (!h->ledger_questions.is_open || h->suits.n == 0) return GZ_OK;
+    h->built->ledger_questions = ledger_conflict_questions(f, &h->pool);
+    if (!h->built->ledger_questions.is_open || h->suits.n == 0) return GZ_OK;
     TRY(buf_add_all(&text, "台账的借款人是", h->borrower, "，同一合同编号下另有借款人",
-                    h->ledger_questions.all[0].subject, "的记录。"));
+                    h->built->ledger_questions.all[0].subject, "的记录。"));
     discrepancy_add_to_history(
         h,
         (struct discrepancy_to_verify){CHECK_OTHER_BORROWER, h->suits.all[h->suits.n - 1].reference,
-                                       "", .since = h->ledger_questions.since},
+                                       "", .since = h->built->ledger_questions.since},
         buf_bytes(&text));
     POOL_EACH(suit, h->suits)
         if (suit->is_judged)
@@ -62,13 +62,13 @@ void settlement_derive_effective_dates(struct loan_history *h)
 {
     POOL_EACH(suit, h->suits) {
         const char *reference = suit->reference;
-        if (suit->settlement_signature_record == NULL) continue;
+        if (suit->built->settlement_signature_record == NULL) continue;
         const int32_t last = day_all_signed_settlement(h, reference);
         if (last == 0 || suit_last_event_of_kinds(h, reference, ON(EFFECTIVE)) != NULL) continue;
-        loan_event_list_add(&h->events,
-                            (struct loan_event){EVENT_EFFECTIVE, date_of_days(last),
-                                                .suit = bytes_str(reference),
-                                                .record = suit->settlement_signature_record});
+        loan_event_list_add(
+            &h->events,
+            (struct loan_event){EVENT_EFFECTIVE, date_of_days(last), .suit = bytes_str(reference),
+                                .record = suit->built->settlement_signature_record});
     }
 }
 
@@ -76,7 +76,7 @@ static void add_served_complaint(struct loan_history *h, struct bytes note, stru
 {
     struct served_complaint served = {.day = days_since_1970_or_zero(served_on)};
     (void)snprintf(served.note, sizeof served.note, "%.*s", (int)note.n, (const char *)note.p);
-    POOL_APPEND(&h->pool, h->served_complaints, &served);
+    POOL_APPEND(&h->pool, h->built->served_complaints, &served);
 }
 
 /* The complaint may have been served at any time since its filing. The bank's own periods therefore

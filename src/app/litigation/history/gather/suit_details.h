@@ -12,7 +12,7 @@ enum gz_err other_borrower_add_to_history(const struct loan_facts *f, struct loa
  * Derives its effective date from the last signature. A date that is already known is kept. */
 void settlement_derive_effective_dates(struct loan_history *h);
 
-/* Sets h->served_complaints and each suit's `awaits_service`. */
+/* Sets h->built->served_complaints and each suit's `awaits_service`. */
 void due_by_complaint_follow_suits(struct loan_history *h);
 
 /* Takes those persons out of the entered suits who, as staff have said since, were not sued. */

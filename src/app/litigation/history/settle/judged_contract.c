@@ -62,7 +62,7 @@ static struct targeted_payments list_deducted_payments(const struct suit_in_hist
 {
     struct dated_sums      sums = {0};
     struct payment_targets targets = {0};
-    POOL_EACH(line, suit->places->beyond_complaint) {
+    POOL_EACH(line, suit->built->places->beyond_complaint) {
         const struct dated_sum         paid = {line->day, line->fen};
         const struct received_payment *m = payment_places_booking_of_line(suit, line);
         POOL_APPEND(pool, sums, &paid);
@@ -111,7 +111,7 @@ static enum gz_err claim_on_balances(const struct contract_sources *s, struct lo
         s->facts, suit_settings_interest_rules(s->loan->settings, s->facts), &given, &q));
     q.basis = basis;
     q.remainder = NULL;
-    q.served_complaints = h->served_complaints;
+    q.served_complaints = h->built->served_complaints;
     if (loan_calculate_claim(&q, &memory, &a, &why) == GZ_MEMORY) return GZ_MEMORY;
     *out = (struct sued_notes){.cutoff = basis.cutoff};
     POOL_EACH(sued, s->claim.notes) {

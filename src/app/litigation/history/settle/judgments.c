@@ -354,7 +354,7 @@ static void mark_dead_or_deregistered_parties(const struct loan_facts       *f,
 static bool can_do_without_operative_part(struct loan_history          *h,
                                           const struct suit_in_history *suit)
 {
-    if (suit->part != NULL) return suit->part->is_stand_in && suit->court_part == NULL;
+    if (suit->part != NULL) return suit->part->is_stand_in && suit->built->court_part == NULL;
     if (!suit->is_entered) return false;
     return suit->difference.is_known ||
            (h->notes.n > 0 && unsettled_loan_notes(h, suit->reference, &h->pool).n == 0);

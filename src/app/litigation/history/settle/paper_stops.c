@@ -64,8 +64,9 @@ static bool is_overtaken(const struct suit_in_history *suit, const struct judgme
 static bool are_court_data_heeded(const struct suit_in_history *suit)
 {
     POOL_EACH(e, suit->entries)
-        if (judgment_entry_is_in_force(e, ENTRY_IS_OPERATIVE_PART) && suit->court_part != NULL &&
-            strcmp(e->court_file_digest, suit->court_part->digest) == 0)
+        if (judgment_entry_is_in_force(e, ENTRY_IS_OPERATIVE_PART) &&
+            suit->built->court_part != NULL &&
+            strcmp(e->court_file_digest, suit->built->court_part->digest) == 0)
             return true;
     return court_operative_part_if_ready(suit) != NULL;
 }
@@ -107,7 +108,7 @@ static bool rests_on_struck_ruling(const struct suit_in_history *suit,
 static bool has_unseen_court_data(const struct suit_in_history *suit,
                                   const struct judgment_entry  *part)
 {
-    const struct court_operative_part *sent = suit->court_part;
+    const struct court_operative_part *sent = suit->built->court_part;
     if (part == NULL) return court_operative_part_if_ready(suit) != NULL;
     if (sent != NULL && sent->state == COURT_PART_NOT_DOWNLOADED)
         return part->court_file_digest[0] != 0 &&
@@ -118,7 +119,7 @@ static bool has_unseen_court_data(const struct suit_in_history *suit,
 void later_papers_stop_sum(struct loan_history *h, struct suit_in_history *suit)
 {
     const struct judgment_entry       *part = judgment_current_operative_part(h, suit->reference);
-    const struct court_operative_part *sent = suit->court_part;
+    const struct court_operative_part *sent = suit->built->court_part;
     POOL_EACH(one, suit->course.corrections) {
         const struct debt_stop stop = {STOP_CORRECTION, one->on, one->key,
                                        .detail = "请对照裁定核对判项。"};
@@ -142,7 +143,7 @@ void later_papers_stop_sum(struct loan_history *h, struct suit_in_history *suit)
 /* An unpaid entry stays in doubt until staff make a new one, even if the judge corrects first. */
 void court_operative_part_heed_warning(struct loan_history *h, struct suit_in_history *suit)
 {
-    const struct court_operative_part *sent = suit->court_part;
+    const struct court_operative_part *sent = suit->built->court_part;
     if (sent == NULL || sent->differing_digest[0] == 0 || suit->paid_on.year != 0) return;
     const struct judgment_entry *entry = judgment_current_operative_part(h, suit->reference);
     if (entry == NULL) return;
@@ -164,12 +165,12 @@ static bool replaces_confirmed_part(const struct loan_history    *h,
                                     const struct suit_in_history *suit,
                                     const struct judgment_entry  *entry)
 {
-    if (court_operative_part_if_ready(suit) != NULL && suit->court_part->differences[0] == 0)
+    if (court_operative_part_if_ready(suit) != NULL && suit->built->court_part->differences[0] == 0)
         return false;
     POOL_EACH(e, suit->entries)
         if (e->kind == ENTRY_IS_OPERATIVE_PART && !e->is_in_force &&
             e->instance == entry->instance &&
-            identifier_list_contains(h->checks.verified_records, bytes_str(e->record)))
+            identifier_list_contains(h->built->verified_records, bytes_str(e->record)))
             return true;
     return false;
 }
@@ -182,7 +183,7 @@ enum gz_err compare_staff_and_court_operative_parts(struct loan_history    *h,
     DEFER(wiped_buf_fini) struct buf   differences = {0};
     const struct suit_decision_summary j = suit_summarise_decision(h, suit->reference);
     const struct judgment_entry       *entry = judgment_current_operative_part(h, suit->reference);
-    struct court_operative_part       *court_part = suit->court_part;
+    struct court_operative_part       *court_part = suit->built->court_part;
     if (court_part != NULL && court_part->is_of_first_judgment &&
         ((j.is_decided_on_appeal && j.appeal_result != RESULT_UPHELD) ||
          j.document_kind == DECIDED_BY_SETTLEMENT))

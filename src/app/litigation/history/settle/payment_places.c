@@ -120,9 +120,9 @@ static struct placed_start start_of_paper(const struct suit_in_history *suit,
 {
     const struct operative_part *court = court_operative_part_with_sums_of(suit, part);
     struct placed_start          placed = {.start.made_on = made_on};
-    add_paid_instalments(part, suit->places->books.all, pool, &placed.start);
-    add_claim(&suit->places->books, claim, part, pool, &placed);
-    if (court != NULL) add_court(court, suit->places->books.all, pool, &placed.start);
+    add_paid_instalments(part, suit->built->places->books.all, pool, &placed.start);
+    add_claim(&suit->built->places->books, claim, part, pool, &placed);
+    if (court != NULL) add_court(court, suit->built->places->books.all, pool, &placed.start);
     return placed;
 }
 
@@ -136,7 +136,7 @@ struct placed_start payment_places_try_part(const struct suit_in_history *suit,
         POOL_EACH(line, said->lines) POOL_APPEND(pool, placed.start.lines, line);
         POOL_EACH(p, said->placements) POOL_APPEND(pool, placed.start.placements, p);
     }
-    placed.places = bookings_place(&placed.start, suit->places->books.all, pool);
+    placed.places = bookings_place(&placed.start, suit->built->places->books.all, pool);
     return placed;
 }
 
@@ -169,7 +169,7 @@ static struct placed_start place_under_part(const struct contract_sources *s,
                                             const struct judgment_entry   *part)
 {
     const struct judgment_entry *first = find_first_entry(suit, part);
-    const struct bookings        all = suit->places->books.all;
+    const struct bookings        all = suit->built->places->books.all;
     const int32_t                made_on = judgment_day_of_orders(h, suit->reference, part);
     struct placed_start placed = start_of_paper(suit, &s->claim, part->part, made_on, &h->pool);
     if (first->placements != NULL)
@@ -227,7 +227,7 @@ static enum gz_err place_under_balance(const struct contract_sources *s, struct 
 {
     const struct judgment_entry *balance = suit->judged.balance->entry;
     const struct judgment_entry *entries = suit->entries.all;
-    const struct bookings        all = suit->places->books.all;
+    const struct bookings        all = suit->built->places->books.all;
     struct debt_start           *start = &placed->start;
     struct placements            counted;
     TRY(booked_payments_of_balance(s, h, suit, all, &counted));
@@ -269,8 +269,8 @@ enum gz_err payment_places_name_bookings(struct bookings list, size_t max, struc
 
 enum gz_err payment_places_name_deducted(const struct suit_in_history *suit, struct buf *out)
 {
-    POOL_EACH(line, suit->places->beyond_complaint) {
-        TRY(buf_add_str(out, line == suit->places->beyond_complaint.all ? "" : "、"));
+    POOL_EACH(line, suit->built->places->beyond_complaint) {
+        TRY(buf_add_str(out, line == suit->built->places->beyond_complaint.all ? "" : "、"));
         TRY(payment_places_name_line(line, out));
     }
     return GZ_OK;
@@ -320,7 +320,7 @@ struct debt_stop_key payment_places_digest(const struct placed_start *placed, co
 static void add_stop(struct loan_history *h, struct suit_in_history *suit, int32_t day,
                      const char *source, const struct buf *detail)
 {
-    const int32_t made_on = suit->places->newest.start.made_on;
+    const int32_t made_on = suit->built->places->newest.start.made_on;
     debt_stop_add(h, suit,
                   (struct debt_stop){STOP_DEDUCTION_UNSTATED,
                                      date_of_days(day > made_on ? day : made_on), source,
@@ -330,7 +330,7 @@ static void add_stop(struct loan_history *h, struct suit_in_history *suit, int32
 static enum gz_err stop_for_question(struct loan_history *h, struct suit_in_history *suit)
 {
     DEFER(wiped_buf_fini) struct buf detail = {0};
-    const struct placed_start       *placed = &suit->places->newest;
+    const struct placed_start       *placed = &suit->built->places->newest;
     const struct bookings            asked = payment_places_asked(placed, &h->pool);
     if (asked.n == 0 && !placed->lacks_lines) return GZ_OK;
     TRY(payment_places_name_bookings(asked, NAMED_IN_STOP_MAX, &detail));
@@ -340,7 +340,7 @@ static enum gz_err stop_for_question(struct loan_history *h, struct suit_in_hist
                     : placed->is_balance ? "请确认余额是否已扣除。"
                                          : "请对照文书，确认判项是否已扣除。"));
     add_stop(h, suit, asked.n == 0 ? placed->start.made_on : asked.all->day,
-             payment_places_digest(placed, suit->places->entry->record).text, &detail);
+             payment_places_digest(placed, suit->built->places->entry->record).text, &detail);
     return GZ_OK;
 }
 
@@ -350,7 +350,7 @@ static enum gz_err stop_for_lost_booking(struct loan_history *h, struct suit_in_
 {
     DEFER(wiped_buf_fini) struct buf detail = {0};
     int32_t                          day = line->day;
-    POOL_EACH(b, suit->places->books.all)
+    POOL_EACH(b, suit->built->places->books.all)
         if (b->day == line->day && b->reversed_on > day) day = b->reversed_on;
     TRY(buf_add_str(&detail, "已扣除的"));
     TRY(payment_places_name_line(line, &detail));
@@ -422,7 +422,8 @@ const struct received_payment *payment_places_booking_of_line(const struct suit_
 int32_t payment_places_last_day(const struct suit_in_history *suit)
 {
     const int32_t of_sums = suit->judged.terms.deducted_until;
-    int32_t       last = suit->places->claim_day > of_sums ? suit->places->claim_day : of_sums;
+    int32_t       last =
+        suit->built->places->claim_day > of_sums ? suit->built->places->claim_day : of_sums;
     POOL_EACH(m, suit->received_payments) {
         const int32_t day = days_since_1970_or_zero(m->on);
         if (day <= last) continue;
@@ -455,7 +456,7 @@ static void list_lines_beyond_complaint(struct payment_places *out, struct memor
 enum gz_err payment_places_derive(const struct contract_sources *s, struct loan_history *h,
                                   struct suit_in_history *suit)
 {
-    struct payment_places *out = suit->places = pool_alloc(&h->pool, sizeof *out);
+    struct payment_places *out = suit->built->places = pool_alloc(&h->pool, sizeof *out);
     if (out == NULL) return GZ_MEMORY;
     TRY(booked_payments_read(s, h, suit, &out->books));
     if (suit->part == NULL) return GZ_OK;

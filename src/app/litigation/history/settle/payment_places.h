@@ -5,7 +5,7 @@
 #include "app/litigation/history/settle/judged_contract.h"
 #include "app/litigation/history/state/debt_stop.h"
 
-/* Sets suit->places and the place of each received payment. It adds to those the earlier
+/* Sets suit->built->places and the place of each received payment. It adds to those the earlier
  * repayments that the claim lacks. */
 enum gz_err         payment_places_derive(const struct contract_sources *s, struct loan_history *h,
                                           struct suit_in_history *suit);

@@ -10,7 +10,7 @@ void discrepancy_add_to_history(struct loan_history *h, struct discrepancy_to_ve
                                 struct bytes text)
 {
     if (discrepancy_needs_reviewer(&item) &&
-        (identifier_list_contains(h->checks.verified_records, bytes_str(item.record)) ||
+        (identifier_list_contains(h->built->verified_records, bytes_str(item.record)) ||
          discrepancy_find_in_history(h, item.kind, item.record) != NULL))
         return;
     item.says = pool_copy_string(&h->pool, text);
@@ -35,14 +35,29 @@ enum {
     KEY_MARK_BYTES = 4,
 };
 
-static const struct suit_in_history no_suit = {
-    "", "", "", "", "", .fee_sent.voucher = "", .course = {.room = "", .judge = ""}};
+static struct built_suit            nothing_built;
+static const struct suit_in_history no_suit = {"",
+                                               "",
+                                               "",
+                                               "",
+                                               "",
+                                               .fee_sent.voucher = "",
+                                               .course = {.room = "", .judge = ""},
+                                               .built = &nothing_built};
 
-struct loan_history *loan_history_new(void)
+struct loan_history *loan_history_new_cached(void)
 {
     struct loan_history *h = malloc(sizeof *h);
     if (h != NULL)
         *h = (struct loan_history){.id = "", .contract_no = "", .borrower = "", .doubt = ""};
+    return h;
+}
+
+struct loan_history *loan_history_new(void)
+{
+    struct loan_history *h = loan_history_new_cached();
+    if (h != NULL) h->built = calloc(1, sizeof *h->built);
+    if (h != NULL && h->built == NULL) loan_history_free(&h);
     return h;
 }
 
@@ -51,12 +66,14 @@ void loan_history_free(struct loan_history **h)
     if (*h == NULL) return;
     POOL_EACH(suit, (*h)->suits) {
         json_decref(suit->stored_entries);
-        if (suit->court_part != NULL) json_decref(suit->court_part->entry_json);
+        if (suit->built != NULL && suit->built->court_part != NULL)
+            json_decref(suit->built->court_part->entry_json);
     }
     loan_event_list_fini(&(*h)->events);
     loan_event_list_fini(&(*h)->remarks);
     loan_event_list_fini(&(*h)->enforcement_steps);
-    shared_case_release(&(*h)->shared_cases);
+    if ((*h)->built != NULL) shared_case_release(&(*h)->built->shared_cases);
+    free((*h)->built);
     pool_fini(&(*h)->pool);
     free(*h);
     *h = NULL;
@@ -84,6 +101,8 @@ struct suit_in_history *loan_history_get_or_add_suit(struct loan_history *h, con
         if (strcmp(suit->reference, reference) == 0) return suit;
     struct suit_in_history added = no_suit;
     added.reference = pool_copy_string(&h->pool, bytes_str(reference));
+    added.built = h->built == NULL ? NULL : pool_alloc(&h->pool, sizeof *added.built);
+    if (h->pool.has_failed) return NULL;
     POOL_APPEND(&h->pool, h->suits, &added);
     return h->pool.has_failed ? NULL : &h->suits.all[h->suits.n - 1];
 }

@@ -58,13 +58,6 @@ struct manual_date_override {
 struct discrepancies_to_verify {
     struct discrepancy_to_verify *all;
     size_t                        n;
-    /* Reviewers' decisions: the manual entries that override the court's docket, and the records
-     * that were verified. Neither list is cached. */
-    struct {
-        struct manual_date_override *all;
-        size_t                       n;
-    } date_overrides;
-    struct identifier_list verified_records;
 };
 
 struct party_in_history {
@@ -121,6 +114,14 @@ struct complaint_declaration {
     bool                   awaits_service; /* the suit stands, and the day of service is unknown */
 };
 
+/* What only a suit in a built history has. */
+struct built_suit {
+    const char                  *settlement_signature_record; /* the newest signing's ID, or NULL */
+    struct received_decisions   *papers;     /* received_decision.h; NULL if none */
+    struct payment_places       *places;     /* payment_places.h; NULL unless it is judged */
+    struct court_operative_part *court_part; /* as the court sent it, or NULL */
+};
+
 struct suit_in_history {
     const char            *reference, *court, *case_number;
     const char            *state;        /* the court's status code; "" if no court has reported */
@@ -137,11 +138,10 @@ struct suit_in_history {
     struct docket_summary        course;
     bool is_at_counter /* filed on paper */, is_entered /* known only from manual entries */;
     struct place_in_case in_case;
-    bool                 is_end_unknown;     /* the case is concluded, but its outcome is unknown */
-    const char *settlement_signature_record; /* the newest signing's ID, or NULL; not cached */
+    bool                 is_end_unknown; /* the case is concluded, but its outcome is unknown */
     struct court_payment_period court_payment_period;
     struct optional_amount      difference; /* unpaid after enforcement, as a reviewer confirmed */
-    struct received_decisions  *papers;     /* received_decision.h; NULL if none; not cached */
+    struct built_suit          *built;      /* NULL in a cached history */
 
     /* Staff's entries about the decision. A suit that is not judged has them in `set_aside`, where
      * only their money counts: its judgment may have been struck or sent back. */
@@ -154,17 +154,33 @@ struct suit_in_history {
      * recorded, and of those beside its orders. An operative part replaces both. */
     struct identifier_list       balances_before_decision, balances_beside_orders;
     struct received_payment_list received_payments;
-    struct payment_places       *places; /* payment_places.h; not cached */
     int64_t                      waived_fen;
     struct operative_part       *part;   /* the current operative part, its stand-in, or NULL */
     struct judged_debt_inputs    judged; /* set together with `part` */
     struct remainder_state       remainder;
     struct upgrade_mark          upgrade;
-    struct court_operative_part *court_part; /* as the court sent it, or NULL; not cached */
     bool        are_days_overruled; /* the court's payment period overrides the one staff entered */
     struct date paid_on;            /* the day on which the debt under the judgment was cleared */
     struct date part_due_on, effect_due_on; /* since when the orders or their effect await entry */
     struct date enforce_from; /* when enforcement can start; absent if none is to start */
+};
+
+/* What only a built history has. */
+struct built_history {
+    struct ledger_questions  ledger_questions;
+    struct shared_cases     *shared_cases; /* case_loans.h; NULL if none */
+    struct served_complaints served_complaints;
+    struct {
+        struct ambiguous_party_record *all;
+        size_t                         n;
+    } ambiguous_party_records;
+    /* Reviewers' decisions: the manual entries that override the court's docket, and the records
+     * that were verified. */
+    struct {
+        struct manual_date_override *all;
+        size_t                       n;
+    } date_overrides;
+    struct identifier_list verified_records;
 };
 
 struct loan_history {
@@ -179,9 +195,8 @@ struct loan_history {
     struct date            unclear_on; /* the day of the earliest record with an ambiguous party */
     struct loan_event_list events, enforcement_steps, remarks /* inquiries, unreviewed waivers */;
     struct discrepancies_to_verify checks;
-    struct ledger_questions        ledger_questions; /* not cached */
-    struct shared_cases           *shared_cases;     /* shared_case.h; NULL if none; not cached */
-    bool is_apart_from_case; /* it is built only to divide its case's money; not cached */
+    bool is_apart_from_case; /* it is built only to divide its case's money, and never cached */
+    struct built_history          *built; /* NULL in a cached history */
     struct frozen_asset_label_list things;
     struct case_property          *property;        /* case_property.h; NULL if there is none */
     struct suit_recovered_payments unsued_receipts; /* paid in default, and outside every suit */
@@ -198,12 +213,7 @@ struct loan_history {
         struct suit_in_history *all; /* the loan's suits, oldest first */
         size_t                  n;
     } suits;
-    struct {
-        struct ambiguous_party_record *all; /* records whose party name is ambiguous; not cached */
-        size_t                         n;
-    } ambiguous_party_records;
-    struct served_complaints served_complaints; /* not cached */
-    struct memory_pool       pool; /* owns all of the history's memory except the event lists */
+    struct memory_pool pool; /* owns all of the history's memory except the event lists */
 };
 
 static inline bool discrepancy_needs_reviewer(const struct discrepancy_to_verify *c)
@@ -224,7 +234,9 @@ void discrepancy_add_to_history(struct loan_history *h, struct discrepancy_to_ve
 const struct discrepancy_to_verify *discrepancy_find_in_history(const struct loan_history *h,
                                                                 enum discrepancy_kind      kind,
                                                                 const char *suit_or_record);
+/* The second is for what is read from the cache, and has no `built`. */
 struct loan_history                *loan_history_new(void);
+struct loan_history                *loan_history_new_cached(void);
 void                                loan_history_free(struct loan_history **h);
 enum gz_err                         loan_history_check_out_of_memory(const struct loan_history *h);
 

@@ -62,7 +62,7 @@ static enum gz_err check_payments_have_places(const struct motion_builder *d)
     DEFER(pool_fini) struct memory_pool            pool = {0};
     DEFER(deadline_rows_fini) struct deadline_rows rows = {0};
     if (!debt_stop_has_cause(d->debt.suit, STOP_DEDUCTION_UNSTATED) ||
-        payment_places_asked(&d->debt.suit->places->newest, &pool).n == 0)
+        payment_places_asked(&d->debt.suit->built->places->newest, &pool).n == 0)
         return GZ_OK;
     TRY(deadline_rows_calculate(d->context->history, d->context->today, NULL, &rows));
     POOL_EACH(row, rows)
@@ -358,7 +358,7 @@ static enum gz_err add_deductions_to_claim(const struct motion_builder *d,
     const struct suit_in_history       *suit = d->debt.suit;
     TRY(payment_places_name_deducted(suit, &deducted));
     if (debt_stop_has_cause(suit, STOP_DEDUCTION_UNSTATED))
-        TRY(payment_places_name_bookings(payment_places_asked(&suit->places->newest, &pool),
+        TRY(payment_places_name_bookings(payment_places_asked(&suit->built->places->newest, &pool),
                                          SIZE_MAX, &asked));
     claim->deducted = json_array();
     claim->unplaced = json_array();
