@@ -27,8 +27,8 @@ static struct balance_line line_of_note(const struct loan_note_in_history *note)
 static struct balance_line line_of_case(struct loan_history *h)
 {
     if (h->suits.n == 0) return (struct balance_line){0};
-    return (struct balance_line){.series =
-                                     case_balances_of_ledger(h, &h->suits.all[h->suits.n - 1])};
+    return (struct balance_line){
+        .series = case_balances_of_ledger(h, &h->suits.all[h->suits.n - 1], &h->pool)};
 }
 
 static bool is_planned(const struct loan_facts *f, const struct balance_line *line,

@@ -2,7 +2,7 @@
 #include "api/litigation/progress/post_judgment_stage_views.h"
 
 #include "app/litigation/history/acts/loan_sources.h"
-#include "app/litigation/history/debt/suit_fees.h"
+#include "app/litigation/history/settle/judgments.h"
 #include "app/litigation/judged_fixture.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "never_says.h"

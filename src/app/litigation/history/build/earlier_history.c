@@ -146,12 +146,12 @@ static bool has_receipt_with_number(const struct upgrade_mark *mark, const char 
 
 /* The core system's late booking of money that staff had entered is no new payment. Nor is a later
  * instalment of the principal that a paid judgment has left open. */
-static bool has_new_payment(const struct suit_in_history *suit, const struct suit_in_history *old)
+static bool has_new_payment(const struct upgrade_mark *mark, struct received_payment_list payments,
+                            const struct suit_in_history *old)
 {
-    const struct upgrade_mark *mark = &suit->upgrade;
-    const bool                 leaves_rest =
+    const bool leaves_rest =
         upgrade_mark_is_paid(mark) && old->part != NULL && old->part->not_due > 0;
-    POOL_EACH(m, suit->received_payments) {
+    POOL_EACH(m, payments) {
         if (leaves_rest && date_to_days(m->on) > date_to_days(mark->paid_on)) continue;
         if (is_new_record(mark, m->record) && !has_receipt_with_number(mark, m->transaction_no))
             return true;
@@ -165,10 +165,9 @@ static enum gz_err drop_mark_if_ended(struct suit_repayment_filter  scope,
                                       struct suit_in_history       *suit)
 {
     DEFER(pool_fini) struct memory_pool scratch = {0};
-    struct suit_in_history today = {.entries = suit->entries, .upgrade = suit->upgrade};
     scope.since_day = 0;
-    suit_collect_received_money(&scope, &today, &scratch);
-    if (has_changed_entry(suit, old) || has_new_payment(&today, old) ||
+    const struct received_money money = suit_collect_received_money(&scope, suit, &scratch);
+    if (has_changed_entry(suit, old) || has_new_payment(&suit->upgrade, money.payments, old) ||
         has_new_reversal(&suit->upgrade, &scope))
         suit->upgrade = (struct upgrade_mark){0};
     return pool_check_for_failed_allocation(&scratch);

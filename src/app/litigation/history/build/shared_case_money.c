@@ -9,6 +9,7 @@
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/settle/judgments.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/history/state/upgrade_mark.h"
 #include "litigation/judged/continued_claim.h"
@@ -75,8 +76,7 @@ static struct received_payment_list gather_payments(struct case_division *x)
             else add_booked_part(&repayments, m, x->pool);
         }
     }
-    received_payment_list_merge(&whole, transfers, repayments, x->pool);
-    return whole.received_payments;
+    return received_payment_list_merge(&whole, transfers, repayments, x->pool);
 }
 
 /* Takes the loan's money away, and with it all that its history has concluded from that money. */

@@ -5,7 +5,6 @@
 #include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/history/debt/filed_claim.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
-#include "app/litigation/history/debt/suit_fees.h"
 #include "app/litigation/history/settle/judgments.h"
 #include "app/litigation/history/state/case_property.h"
 #include "app/litigation/history/state/loan_party_lookup.h"

@@ -34,20 +34,20 @@ static struct judged_balance read_balance(const struct suit_in_history   *suit,
 
 /* Money has the day from which the debt deducts it. The shares of a case's money are not known
  * while its loans are read one by one. */
-static void list_known_money(struct loan_history *h, const struct suit_in_history *suit,
-                             struct balance_series *s)
+static void list_known_money(const struct loan_history *h, const struct suit_in_history *suit,
+                             struct balance_series *s, struct memory_pool *pool)
 {
     if (h->is_apart_from_case) return;
-    POOL_EACH(waiver, suit->judged.ledger.waivers) POOL_APPEND(&h->pool, s->money, waiver);
+    POOL_EACH(waiver, suit->judged.ledger.waivers) POOL_APPEND(pool, s->money, waiver);
     POOL_EACH(m, suit->received_payments) {
         const struct dated_sum paid = {received_payment_day_after(m, s->all->day), m->amount};
-        if (!m->is_booked_elsewhere) POOL_APPEND(&h->pool, s->money, &paid);
+        if (!m->is_booked_elsewhere) POOL_APPEND(pool, s->money, &paid);
     }
 }
 
-struct balance_series case_balances_judge(struct loan_history          *h,
+struct balance_series case_balances_judge(const struct loan_history    *h,
                                           const struct suit_in_history *suit, int32_t first_day,
-                                          case_balance_test is_void)
+                                          case_balance_test is_void, struct memory_pool *pool)
 {
     struct balance_series s = {.booked_out_on = last_booking_out(suit, INT32_MAX),
                                .day_base = SHEET_DAY_BASE,
@@ -55,15 +55,15 @@ struct balance_series case_balances_judge(struct loan_history          *h,
     POOL_EACH(e, suit->entries) {
         if (!judgment_entry_is_in_force(e, ENTRY_IS_BALANCE)) continue;
         if (is_void != NULL && is_void(h, suit, e)) continue;
-        struct confirmed_balance *b = pool_alloc(&h->pool, sizeof *b);
+        struct confirmed_balance *b = pool_alloc(pool, sizeof *b);
         if (b == NULL) break;
         *b = confirmed_balance_of_entry(suit, e);
         if (b->approval == NULL || b->restart.day < first_day) continue;
         while (s.n > 0 && s.all[s.n - 1].day >= b->restart.day) s.n--;
         const struct judged_balance read = read_balance(suit, b);
-        POOL_APPEND(&h->pool, s, &read);
+        POOL_APPEND(pool, s, &read);
     }
-    if (s.n > 1) list_known_money(h, suit, &s);
+    if (s.n > 1) list_known_money(h, suit, &s, pool);
     balance_verdict_judge_all(&s);
     return s;
 }
@@ -74,10 +74,11 @@ static bool is_of_staff(const struct loan_history *, const struct suit_in_histor
     return !confirmed_balance_is_from_sheet(balance);
 }
 
-struct balance_series case_balances_of_sheets(struct loan_history          *h,
-                                              const struct suit_in_history *suit)
+struct balance_series case_balances_of_sheets(const struct loan_history    *h,
+                                              const struct suit_in_history *suit,
+                                              struct memory_pool           *pool)
 {
-    return case_balances_judge(h, suit, 0, is_of_staff);
+    return case_balances_judge(h, suit, 0, is_of_staff, pool);
 }
 
 static bool is_ledger_only_compared(const struct suit_in_history *suit)
@@ -90,11 +91,13 @@ static bool is_ledger_only_compared(const struct suit_in_history *suit)
 }
 
 /* A confirmed balance has sums that the ledger never had, so the ledger is held against itself. */
-struct balance_series case_balances_of_ledger(struct loan_history          *h,
-                                              const struct suit_in_history *suit)
+struct balance_series case_balances_of_ledger(const struct loan_history    *h,
+                                              const struct suit_in_history *suit,
+                                              struct memory_pool           *pool)
 {
-    if (suit->judged.balance == NULL) return case_balances_judge(h, suit, 0, NULL);
-    return is_ledger_only_compared(suit) ? case_balances_of_sheets(h, suit) : suit->judged.balances;
+    if (suit->judged.balance == NULL) return case_balances_judge(h, suit, 0, NULL, pool);
+    return is_ledger_only_compared(suit) ? case_balances_of_sheets(h, suit, pool)
+                                         : suit->judged.balances;
 }
 
 bool case_balances_continues_ledger(const struct suit_in_history *suit,

@@ -213,14 +213,16 @@ static void pair_received_money(const struct suit_in_history *suit,
     }
 }
 
-void suit_collect_received_money(const struct suit_repayment_filter *scope,
-                                 struct suit_in_history *suit, struct memory_pool *pool)
+struct received_money suit_collect_received_money(const struct suit_repayment_filter *scope,
+                                                  const struct suit_in_history       *suit,
+                                                  struct memory_pool                 *pool)
 {
     const struct loan_calc_result *a = scope->calculation;
     struct received_payment_list   transfers = {0}, repayments = {0};
+    int64_t                        waived = 0;
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
         if (!repayment_matches_suit_filter(scope, e)) continue;
-        if (loan_entry_text_is(e, LOAN_CHANNEL, "减免")) suit->waived_fen += repayment_total_fen(e);
+        if (loan_entry_text_is(e, LOAN_CHANNEL, "减免")) waived += repayment_total_fen(e);
         else
             received_payment_list_insert(
                 &repayments, received_payment_from_repayment(scope, e, suit, pool), pool);
@@ -228,17 +230,21 @@ void suit_collect_received_money(const struct suit_repayment_filter *scope,
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_MONEY_RECEIVED))
             received_payment_list_insert(&transfers, received_payment_from_transfer(e), pool);
-    received_payment_list_merge(suit, transfers, repayments, pool);
+    return (struct received_money){received_payment_list_merge(suit, transfers, repayments, pool),
+                                   waived};
 }
 
-void received_payment_list_merge(struct suit_in_history      *suit,
-                                 struct received_payment_list transfers,
-                                 struct received_payment_list repayments, struct memory_pool *pool)
+struct received_payment_list received_payment_list_merge(const struct suit_in_history *suit,
+                                                         struct received_payment_list  transfers,
+                                                         struct received_payment_list  repayments,
+                                                         struct memory_pool           *pool)
 {
+    struct received_payment_list all = {0};
     pair_received_money(suit, transfers, repayments, pool);
     POOL_EACH(m, repayments)
-        if (m->amount > 0) received_payment_list_insert(&suit->received_payments, *m, pool);
-    POOL_EACH(m, transfers) received_payment_list_insert(&suit->received_payments, *m, pool);
+        if (m->amount > 0) received_payment_list_insert(&all, *m, pool);
+    POOL_EACH(m, transfers) received_payment_list_insert(&all, *m, pool);
+    return all;
 }
 
 int64_t fen_of_payment_in_bank_books(const struct received_payment *m)
@@ -296,28 +302,6 @@ const struct dated_sum *judgment_recovery_of_payment(const struct suit_in_histor
     }
     return own != 0 && before < suit->judged.recoveries.n ? &suit->judged.recoveries.all[before]
                                                           : NULL;
-}
-
-void judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
-                           struct judged_debt_inputs *judged)
-{
-    const char            *key = loan_history_find_party_key(history, bytes_str(m->payer));
-    const struct bytes     payer = bytes_str(key == NULL ? "" : key);
-    const struct dated_sum paid = {judgment_day_of_recovery(m, judged), m->amount};
-    if (paid.day == 0) return;
-    POOL_APPEND(&history->pool, judged->recoveries, &paid);
-    POOL_APPEND(&history->pool, judged->payers, &payer);
-    POOL_APPEND(&history->pool, judged->targets, &m->target);
-    if (history->pool.has_failed) return;
-    size_t at = judged->recoveries.n - 1;
-    for (; at > 0 && judged->recoveries.all[at - 1].day > paid.day; at--) {
-        judged->recoveries.all[at] = judged->recoveries.all[at - 1];
-        judged->payers.all[at] = judged->payers.all[at - 1];
-        judged->targets.all[at] = judged->targets.all[at - 1];
-    }
-    judged->recoveries.all[at] = paid;
-    judged->payers.all[at] = payer;
-    judged->targets.all[at] = m->target;
 }
 
 /* Returns the first day whose payments count for the suit: the filing date or, if earlier, the day

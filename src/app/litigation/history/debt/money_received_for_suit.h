@@ -12,10 +12,11 @@ int32_t received_payment_day_after(const struct received_payment *m, int32_t sum
 void    received_payment_list_insert(struct received_payment_list *list, struct received_payment m,
                                      struct memory_pool *pool);
 
-/* Adds both lists to suit->received_payments, such that money which is in both counts once. */
-void received_payment_list_merge(struct suit_in_history      *suit,
-                                 struct received_payment_list transfers,
-                                 struct received_payment_list repayments, struct memory_pool *pool);
+/* Joins the lists by the suit's entries, such that money which is in both counts once. */
+struct received_payment_list received_payment_list_merge(const struct suit_in_history *suit,
+                                                         struct received_payment_list  transfers,
+                                                         struct received_payment_list  repayments,
+                                                         struct memory_pool           *pool);
 
 /* Returns the list as a new JSON array, for the web UI and for the cache. */
 json_t *received_payment_list_encode(struct received_payment_list list);
@@ -28,9 +29,14 @@ struct suit_repayment_filter {
     /* Repayments count for the suit from this day on, in days since 1970. */
     int32_t                        since_day;
 };
-/* Sets a decided suit's received_payments and waived_fen. */
-void suit_collect_received_money(const struct suit_repayment_filter *scope,
-                                 struct suit_in_history *suit, struct memory_pool *pool);
+struct received_money {
+    struct received_payment_list payments;
+    int64_t                      waived_fen;
+};
+/* Returns the repayments in `scope`, together with the transfers among the suit's entries. */
+struct received_money suit_collect_received_money(const struct suit_repayment_filter *scope,
+                                                  const struct suit_in_history       *suit,
+                                                  struct memory_pool                 *pool);
 
 /* Converts the repayment entry `e` to a received sum with its full amount, ignoring any overlap
  * with hand-entered transfers. The result's texts are allocated in the pool. */
@@ -61,11 +67,8 @@ struct suit_repayment_filter suit_repayment_filter_build(const struct loan_facts
 
 /* Returns the day from which the payment reduces the debt, or 0 if its place is not after the
  * sums. */
-int32_t judgment_day_of_recovery(const struct received_payment   *m,
-                                 const struct judged_debt_inputs *judged);
-/* Inserts the payment and its payer into the recoveries, if it reduces the debt. */
-void    judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
-                              struct judged_debt_inputs *judged);
+int32_t                 judgment_day_of_recovery(const struct received_payment   *m,
+                                                 const struct judged_debt_inputs *judged);
 /* Returns the item of suit->judged.recoveries for one of suit->received_payments, or NULL. */
 const struct dated_sum *judgment_recovery_of_payment(const struct suit_in_history  *suit,
                                                      const struct received_payment *m);

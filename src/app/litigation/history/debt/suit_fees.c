@@ -204,25 +204,19 @@ static bool has_any_fee(const struct fee_search *s)
     return s->paid.is_paid || f->others.n > 0 || f->refunds.n > 0 || f->stage == FEES_DECIDED;
 }
 
-void suit_fees_settle(struct loan_history *h, struct suit_in_history *suit)
+struct suit_fees suit_fees_calculate(const struct loan_history    *h,
+                                     const struct suit_in_history *suit, struct memory_pool *pool,
+                                     struct dated_sums *changes)
 {
-    struct fee_search s = gather_payments(h, suit, &h->pool);
+    struct fee_search s = gather_payments(h, suit, pool);
     struct suit_fees  fees = {.cause = find_stage(&s)};
-    struct dated_sums changes = {0};
     /* Whoever calculates the deadlines reports events that contradict each other. */
-    if (has_any_fee(&s)) h->pool.has_failed |= find_end(&s, &fees.ended_on) == GZ_MEMORY;
+    if (has_any_fee(&s)) pool->has_failed |= find_end(&s, &fees.ended_on) == GZ_MEMORY;
     if (date_is_known(fees.ended_on))
         fees.ended_on = date_later(fees.ended_on, s.paid.first_paid_on);
     s.facts.ended_on = days_since_1970_or_zero(fees.ended_on);
-    fees.account = fee_account_settle(&s.facts, &h->pool, &changes);
-    suit->fees = fees;
-    suit->judged.terms.fee_changes = changes;
-}
-
-void suit_fees_settle_undecided(struct loan_history *h)
-{
-    POOL_EACH(suit, h->suits)
-        if (suit->part == NULL) suit_fees_settle(h, suit);
+    fees.account = fee_account_settle(&s.facts, pool, changes);
+    return fees;
 }
 
 enum gz_err suit_fees_if_withdrawn(const struct loan_history *h, const struct suit_in_history *suit,

@@ -6,11 +6,11 @@
 #include "base/buf.h"
 #include "litigation/judged/fee_account.h"
 
-/* Sets suit->fees, and the fee changes of its debt. A failed allocation is reported later by
- * loan_history_check_out_of_memory. */
-void        suit_fees_settle(struct loan_history *h, struct suit_in_history *suit);
-/* Settles the suits without an operative part. */
-void        suit_fees_settle_undecided(struct loan_history *h);
+/* Returns the account, and appends to *changes what the fees add to the judged debt or take from
+ * it. Running out of memory fails the pool. */
+struct suit_fees suit_fees_calculate(const struct loan_history    *h,
+                                     const struct suit_in_history *suit, struct memory_pool *pool,
+                                     struct dated_sums *changes);
 enum gz_err suit_fees_if_withdrawn(const struct loan_history *h, const struct suit_in_history *suit,
                                    struct fee_account *out);
 /* These append a sentence for a task, or nothing: what a withdrawal would leave with the bank, and

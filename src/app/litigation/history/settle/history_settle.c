@@ -1,6 +1,5 @@
 #include "app/litigation/history/settle/history_settle.h"
 
-#include "app/litigation/history/debt/suit_fees.h"
 #include "app/litigation/history/settle/agreed_repayment_plan.h"
 #include "app/litigation/history/settle/judgment_remainder.h"
 #include "app/litigation/history/settle/judgments.h"

@@ -57,7 +57,7 @@ static int32_t find_first_balance_day(struct loan_history *h, const struct suit_
         else if (first == 0 || b.restart.day < first) first = b.restart.day;
     }
     if (first == 0) return 0;
-    const struct balance_series judged = case_balances_judge(h, suit, first, NULL);
+    const struct balance_series judged = case_balances_judge(h, suit, first, NULL, &h->pool);
     POOL_EACH(b, judged)
         if (balance_verdict_counts(b)) return b->day;
     return 0;
@@ -129,8 +129,8 @@ static struct date day_since_which_interest_stands(const struct judged_balance *
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit)
 {
     struct debt_restarts *restarts = &suit->judged.terms.restarts;
-    suit->judged.balances =
-        case_balances_judge(h, suit, confirmed_balance_first_day(h, suit), gives_way_to_orders);
+    suit->judged.balances = case_balances_judge(h, suit, confirmed_balance_first_day(h, suit),
+                                                gives_way_to_orders, &h->pool);
     POOL_EACH(judged, suit->judged.balances) {
         if (!balance_verdict_counts(judged)) continue;
         struct confirmed_balance *b = pool_alloc(&h->pool, sizeof *b);
@@ -182,6 +182,19 @@ static void follow_corrected_keys(const struct loan_history *history, struct ope
     }
 }
 
+void suit_fees_settle(struct loan_history *h, struct suit_in_history *suit)
+{
+    struct dated_sums changes = {0};
+    suit->fees = suit_fees_calculate(h, suit, &h->pool, &changes);
+    suit->judged.terms.fee_changes = changes;
+}
+
+void suit_fees_settle_undecided(struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits)
+        if (suit->part == NULL) suit_fees_settle(h, suit);
+}
+
 /* Sets suit->part to the judgment's current operative part, and suit->judged to its terms and
  * balances. */
 static void set_current_operative_part(struct loan_history *history, struct suit_in_history *suit)
@@ -205,6 +218,28 @@ static void set_current_operative_part(struct loan_history *history, struct suit
     judged_contract_apply(&judged->contract, suit->part, &judged->terms);
     suit_fees_settle(history, suit);
     confirmed_balance_apply_all(history, suit);
+}
+
+void judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
+                           struct judged_debt_inputs *judged)
+{
+    const char            *key = loan_history_find_party_key(history, bytes_str(m->payer));
+    const struct bytes     payer = bytes_str(key == NULL ? "" : key);
+    const struct dated_sum paid = {judgment_day_of_recovery(m, judged), m->amount};
+    if (paid.day == 0) return;
+    POOL_APPEND(&history->pool, judged->recoveries, &paid);
+    POOL_APPEND(&history->pool, judged->payers, &payer);
+    POOL_APPEND(&history->pool, judged->targets, &m->target);
+    if (history->pool.has_failed) return;
+    size_t at = judged->recoveries.n - 1;
+    for (; at > 0 && judged->recoveries.all[at - 1].day > paid.day; at--) {
+        judged->recoveries.all[at] = judged->recoveries.all[at - 1];
+        judged->payers.all[at] = judged->payers.all[at - 1];
+        judged->targets.all[at] = judged->targets.all[at - 1];
+    }
+    judged->recoveries.all[at] = paid;
+    judged->payers.all[at] = payer;
+    judged->targets.all[at] = m->target;
 }
 
 static void add_recoveries(struct loan_history *history, struct suit_in_history *suit)
@@ -370,7 +405,10 @@ enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_h
         later_papers_add_entered(history, suit);
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);
-        suit_collect_received_money(&loan, suit, &history->pool);
+        const struct received_money money =
+            suit_collect_received_money(&loan, suit, &history->pool);
+        suit->received_payments = money.payments;
+        suit->waived_fen = money.waived_fen;
         shared_case_set_payments(history, suit);
     }
     /* One suit's payments depend on the transfers of later suits, so those are collected first. */

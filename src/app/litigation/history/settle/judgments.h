@@ -33,3 +33,13 @@ void judgments_restore_suit(struct loan_history *history, struct suit_in_history
  * final judgment is paid, EVENT_SETTLED is added for its loan notes, even if the bank's books still
  * show a balance. */
 enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_history *history);
+
+/* Inserts the payment and its payer into the recoveries, if it reduces the debt. */
+void judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
+                           struct judged_debt_inputs *judged);
+
+/* Sets suit->fees, and the fee changes of its debt. A failed allocation is reported later by
+ * loan_history_check_out_of_memory. */
+void suit_fees_settle(struct loan_history *h, struct suit_in_history *suit);
+/* Settles the suits without an operative part. */
+void suit_fees_settle_undecided(struct loan_history *h);

@@ -366,7 +366,8 @@ static enum gz_err stop_for_first_of_ledger(const struct doubt_search   *x,
 static enum gz_err stop_for_ledger(const struct doubt_search *x)
 {
     struct spare_transfers      spare = {INT32_MAX, INT32_MIN, 0};
-    const struct balance_series ledger = case_balances_of_ledger(x->history, x->suit);
+    const struct balance_series ledger =
+        case_balances_of_ledger(x->history, x->suit, &x->history->pool);
     POOL_EACH(b, ledger) {
         if (!balance_verdict_counts(b) || is_before_start_of_debt(x, b->day)) continue;
         if (b->last == NULL) {

@@ -31,7 +31,7 @@ static void stop_if_balance_had_less_principal(struct loan_history *h, struct su
 static const struct judgment_entry *find_newest_balance(struct loan_history          *h,
                                                         const struct suit_in_history *suit)
 {
-    const struct balance_series all = case_balances_judge(h, suit, 0, NULL);
+    const struct balance_series all = case_balances_judge(h, suit, 0, NULL, &h->pool);
     for (size_t i = all.n; i-- > 0;)
         if (!balance_verdict_is_void(&all.all[i]) &&
             !case_balances_continues_ledger(suit, &all.all[i]))

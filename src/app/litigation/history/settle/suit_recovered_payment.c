@@ -175,9 +175,9 @@ static enum gz_err find_payments_for_suit_without_judgment(
     struct recovered_payments_builder *x, struct judgment_entries set_aside,
     struct suit_payments_with_breakdowns *money)
 {
-    struct suit_in_history suit = {.entries = set_aside};
-    if (suit.entries.n > 0) suit_collect_received_money(&money->scope, &suit, &x->scratch);
-    money->payments = suit.received_payments;
+    const struct suit_in_history suit = {.entries = set_aside};
+    if (set_aside.n > 0)
+        money->payments = suit_collect_received_money(&money->scope, &suit, &x->scratch).payments;
     return pool_check_for_failed_allocation(&x->scratch);
 }
 

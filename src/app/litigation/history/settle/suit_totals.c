@@ -185,7 +185,7 @@ void book_falls_add_to_history(struct loan_history *h)
 {
     int32_t ledger_since = INT32_MAX;
     POOL_EACH(suit, h->suits) {
-        const struct balance_series s = case_balances_of_sheets(h, suit);
+        const struct balance_series s = case_balances_of_sheets(h, suit, &h->pool);
         if (s.n > 1 && s.all->day < ledger_since) ledger_since = s.all->day;
         POOL_EACH(b, s) {
             const struct dated_sum fall = fall_to_balance(&s, b);

@@ -202,7 +202,7 @@ static void add_spans_of_suit(const struct sheets_of_suit *s, const struct loan_
     if (has_total) add_span(h, suit, UNTOLD, part_before(entered_since, after));
     add_span(h, suit, UNKNOWN_CASH_AWAITED, part_before(entered_since, awaited));
     const struct balance_series ledger =
-        case_balances_of_ledger(h, loan_history_suit_by_reference(h, suit));
+        case_balances_of_ledger(h, loan_history_suit_by_reference(h, suit), &h->pool);
     /* Between two totals, their difference is the cash. */
     POOL_EACH(b, ledger)
         if (balance_verdict_unexplained(b) > 0 && (b->last->day < told.first || b->day > told.last))
