@@ -1,5 +1,14 @@
-/* Queries about a suit's progress, answered from the events of its loan's history
- * (loan_history.h). */
+/* The room `course` answers questions about a suit: whether it is filed, served, decided or in
+ * force, and which of its days nobody knows. It may ask `acts` and `state`, but no debt. It takes a
+ * const history, so a rule belongs here if it is about the procedure and changes nothing. `gather`
+ * asks it too, and then gets the answer for the events that are known so far.
+ *
+ * Suppose that a suit is filed on 5 January and decided on 10 March, and that the borrower appeals
+ * on 20 March. suit_last_event_of_kinds finds each of those steps, and suit_decision.h says that
+ * the judgment is of 10 March and that its appeal is pending. What it leaves to pay is a question
+ * for `debt`.
+ *
+ * This header has the questions about a suit's steps. */
 #pragma once
 #include "app/litigation/history/state/history.h"
 #include "app/loan/loan_facts_from_records.h"

@@ -1,7 +1,15 @@
-/* Calculates what is owed on a loan on a given day. Each loan note follows its contract until a
+/* The room `debt` answers questions about money, and words the answers. It may ask `acts`, `state`
+ * and `course`. It takes a const history, which may be a cached one, so a rule belongs here if it
+ * calculates from what the history has. One that decides which orders or payments count belongs to
+ * `settle`.
+ *
+ * This header calculates what is owed on a given day. Each loan note follows its contract until a
  * suit about the note is decided. From then on the debt is what the court ordered (判项), less the
- * money recovered since. The only input is a loan history, which may be a cached one. Amounts are
- * in fen. */
+ * money recovered since. Suppose that a judgment orders 100,000 yuan of principal and 3,000 of
+ * interest, and further interest at 7.2 % in a year of 360 days. That is 20 yuan a day. Ten days of
+ * interest later, and before the time to pay has ended, the debt is 103,200 yuan.
+ *
+ * Amounts are in fen. */
 #pragma once
 #include "app/litigation/history/state/history.h"
 #include "litigation/judged/debt_calculation_steps.h"

@@ -1,6 +1,16 @@
-/* A loan's history is built from its records, manual entries and court dockets. Deadlines and
- * debts are calculated from it. Unknown texts are "", never NULL. A date in the year 0 is
- * absent. */
+/* The room `state` holds a loan's history: the struct, its types, and look-ups by key. Every debt
+ * and deadline is calculated from that struct. The room may ask `acts` for types, and has no rule
+ * of law. A new fact gets its member here, and the step that sets it goes to `gather` or `settle`.
+ *
+ * Suppose that a loan of 100,000 yuan has one note and a guarantor, and that a court has ordered
+ * them to pay 80,000. Its history has one note, two parties and one suit. The filing and the
+ * judgment are among its events, and the 80,000 are in the suit's `part`. No member has today's
+ * debt, which loan_debt.h calculates for any day.
+ *
+ * A history is built from its sources, or read from the cache of the lists. A cached one suffices
+ * for debts and deadlines. What only a built one has lies behind `built`, in the loan and in each
+ * suit, and that pointer is NULL in a cached one. Where a party or a note has a member that is not
+ * cached, its comment says so. Unknown texts are "", never NULL. A date in the year 0 is absent. */
 #pragma once
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/state/case_loans.h"
