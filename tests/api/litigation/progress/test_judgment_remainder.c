@@ -48,6 +48,9 @@ static int64_t owed(struct judged_desk *d, const char *suit)
     DEFER(json_unref) json_t *fresh = debt_brief_json(d->history, suit, cached->day);
     DEFER(json_unref) json_t *again = debt_brief_json(cached, suit, cached->day);
     assert_true(json_equal(fresh, again));
+    for (size_t i = 0; i < cached->suits.n; i++)
+        assert_int_equal(cached->suits.all[i].received_payments.n,
+                         d->history->suits.all[i].received_payments.n);
     const struct optional_amount sum = debt_total_owed_on_day(cached, suit, cached->day);
     return sum.is_known ? money_fen(sum.sum) : -1;
 }
