@@ -6,7 +6,8 @@
  * Suppose that one judgment covers two loans, which owe 60,000 and 40,000 yuan on equal terms, and
  * that the court transfers 10,000. The first pass builds this loan alone, and finds the case. The
  * other loan is built alone too, the money is divided into 6,000 and 4,000, and a second pass
- * settles this loan with its share. A complaint that makes the loan due doubles each pass. */
+ * settles this loan with its share. If a served complaint has made the loan due, each pass runs
+ * again with that fact. */
 #pragma once
 #include "app/litigation/history/state/history.h"
 #include "app/litigation/litigation_context.h"

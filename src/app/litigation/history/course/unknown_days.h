@@ -1,7 +1,7 @@
 /* The days that a suit lacks. Any suit can lack the time to pay, and an entered or imported one
- * others too. A record always has a day, so an imported entry
- * whose day is unknown is stored with a placeholder and the code below. Its entry and its event
- * have no day: the placeholder only keeps the event in order (`place` in struct loan_event). */
+ * others too. A record always has a day, so an imported entry whose day is unknown is stored with a
+ * placeholder and a code that marks the day as unknown. Its entry and its event have no day: the
+ * placeholder only keeps the event in order (`place` in struct loan_event). */
 #pragma once
 #include "app/litigation/history/state/history.h"
 

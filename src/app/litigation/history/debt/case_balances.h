@@ -1,5 +1,5 @@
-/* The approved balances of a suit, with their verdicts (litigation/loan/balance_verdict.h). Only
- * those from a sheet are judged. */
+/* The approved balances of a suit, with their verdicts (litigation/loan/balance_verdict.h). A
+ * balance gets a verdict only if it comes from a sheet. */
 #pragma once
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/state/history.h"

@@ -1,4 +1,5 @@
-/* Puts the bank's claim and a decision's text into the form that judge and officer share. */
+/* Puts the bank's claim and a decision's text into the form 判项, which the judge and the
+ * bank's officer both fill in. */
 #pragma once
 #include "app/decision_paper.h"
 #include "app/form/paper_form.h"

@@ -1,7 +1,7 @@
 /* The delay interest (加倍利息) that a debt leaves out, because nobody has given it with the
- * balance, or because nobody knows when it began. It is unknown and not zero, so the bank reserves
- * it. So it does the interest that a ledger leaves blank, that after a balance without a rate, and
- * what a ledger has stopped adding. */
+ * balance, or because nobody knows when it began. It is unknown and not zero, so the bank
+ * reserves it. The bank also reserves interest that a ledger leaves blank or has stopped
+ * adding, and the interest after a balance that has no rate. */
 #pragma once
 #include "app/litigation/history/debt/loan_debt.h"
 

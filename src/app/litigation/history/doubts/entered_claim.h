@@ -1,6 +1,7 @@
 /* An imported or entered suit that is still pending has no complaint here to compare with. An
  * imported case's first balance stands for the claim, until a reviewer confirms that the court
- * knows of a later one. Of a suit without balances, only the payoff is noticed. */
+ * knows of a later one. A suit without balances raises a question only when the loan is paid
+ * off. */
 #pragma once
 #include "app/litigation/history/state/history.h"
 

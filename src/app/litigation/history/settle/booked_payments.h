@@ -1,5 +1,6 @@
 /* A decided suit's bookings (litigation/judged/bookings.h), and those that a claim or a balance has
- * counted. That follows from the records which it knew, and never from its sums. */
+ * counted. A claim or balance has counted a booking if it was calculated from that record. Its sums
+ * never decide that. */
 #pragma once
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/settle/judged_contract.h"

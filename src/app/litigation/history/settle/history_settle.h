@@ -1,8 +1,8 @@
 /* The room `settle` decides what is owed. To the gathered facts it adds each suit's orders and
- * balances, the payments that count against them, the stops, the agreed plan, the remainder and
- * the property. It may ask every room from `acts` to `debt`, and reads nothing itself. A rule
- * belongs here if it changes a debt, or the debt to which a payment goes. One that only asks a
- * person belongs to `doubts`.
+ * balances, the payments that count against them, the stops, the agreed plan, the remainder and the
+ * property. It may ask every room from `acts` to `debt`, and reads nothing itself. A rule belongs
+ * here if it changes a debt, or the debt to which a payment goes. One that only asks a person
+ * belongs to `doubts`, and one that divides money among loans to `build`.
  *
  * Suppose that a judgment orders 80,000 yuan without further interest. Staff enter a transfer of
  * 5,000 yuan from the court, and the core system books the same money as a repayment. This room

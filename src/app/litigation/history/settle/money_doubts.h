@@ -1,6 +1,6 @@
-/* The entries of the bank's books that a judged debt cannot follow without a person's answer: a
- * waiver (减免), money that may be reported twice, and a repayment that fits nothing. Each stops
- * the sum (debt_stop.h). */
+/* The entries of the bank's books that a judged debt cannot follow without a person's answer:
+ * a waiver (减免), money that may be reported twice, and a repayment that fits nothing. Each
+ * stops the sum (debt_stop.h). A question that stops nothing belongs to `doubts`. */
 #pragma once
 #include "app/litigation/history/debt/money_received_for_suit.h"
 

@@ -1,6 +1,6 @@
-/* The days for which sheets leave a loan's cash untold, apart from those before a suit's first
- * sheet (suit_totals.h). Each span is a remark of the kind EVENT_PAID, from `on` to `until`. It has
- * no end if `until` is absent, and concerns the unsued cash if it names no suit. */
+/* The days for which no sheet says how much was paid on a loan, apart from those before a suit's
+ * first sheet (suit_totals.h). Each span is a remark of the kind EVENT_PAID, from `on` to `until`.
+ * It has no end if `until` is absent, and concerns the unsued cash if it names no suit. */
 #pragma once
 #include "app/litigation/history/state/history.h"
 #include "litigation/loan/loan_claim.h"

@@ -1,5 +1,6 @@
-/* Whether a court has a suit and what it has done with it, the same for every route. The court's
- * status tells that for a suit that went online, and staff's entries for any other. */
+/* Tells an act, such as a withdrawal, whether a court still has the suit. It builds a history for
+ * that, while `course` asks one that is built. The court's status tells that for a suit that went
+ * online, and staff's entries for any other. */
 #pragma once
 #include "app/litigation/litigation_context.h"
 #include "app/litigation/suit/lazy_loaded_suit.h"
