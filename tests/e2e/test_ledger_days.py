@@ -123,6 +123,7 @@ def check_old_judgments(bank, recent, served):
 
 
 def check_freeze_reminders(bank, expected):
+    set_simulated_date(TODAY - timedelta(1))  # The mail server's certificate is valid from then.
     sender = RemindingBank(bank.chain)
     sender.configure(pages_port="", chat_url_file="",
                      mail_to="[{account: yu, address: yu@bank.example}]")
