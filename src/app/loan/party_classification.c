@@ -82,12 +82,12 @@ struct bytes party_id_or_credit_code(const struct loan_facts *f, const struct vo
 const struct voucher_record *party_find_signing_co_borrower(const struct loan_facts *f,
                                                             struct bytes             id_number)
 {
-    constexpr int64_t            day_ms = INT64_C(24) * 3600 * 1000;
+    constexpr int64_t            DAY_MS = INT64_C(24) * 3600 * 1000;
     const struct voucher_record *contract = loan_first_contract(f);
     LOAN_RECORD_EACH(r, f)
         if (contract != NULL && record_is_current_and_of_kind(f, r, "loan.party") &&
             !voucher_is_imported(r) &&
-            r->received_ms <= contract->received_ms + RECORDING_LATE_DAYS * day_ms &&
+            r->received_ms <= contract->received_ms + RECORDING_LATE_DAYS * DAY_MS &&
             bytes_eq(loan_field_value(f, r, "role"), BYTES_LIT("共同借款人")) &&
             id_numbers_match(loan_field_value(f, r, "id_number"), id_number))
             return r;

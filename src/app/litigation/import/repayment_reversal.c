@@ -163,6 +163,7 @@ enum gz_err repayment_reversal_pair_all(struct loan_revision *r, struct repaymen
     POOL_EACH(p, pairs)
         if (p->row != NULL) keep_made_up_name(r, pairs, p);
     POOL_EACH(p, pairs)
-        if (is_reversal(r, p) && text_of(r, p, "reverses")[0] == 0) TRY(pair_reversal(r, pairs, p));
+        if (p->row != NULL && is_reversal(r, p) && text_of(r, p, "reverses")[0] == 0)
+            TRY(pair_reversal(r, pairs, p));
     return GZ_OK;
 }

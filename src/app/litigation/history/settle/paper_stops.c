@@ -165,8 +165,8 @@ static bool replaces_confirmed_part(const struct loan_history    *h,
                                     const struct suit_in_history *suit,
                                     const struct judgment_entry  *entry)
 {
-    if (court_operative_part_if_ready(suit) != NULL && suit->built->court_part->differences[0] == 0)
-        return false;
+    const struct court_operative_part *sent = suit->built->court_part;
+    if (sent != NULL && sent->state == COURT_PART_READY && sent->differences[0] == 0) return false;
     POOL_EACH(e, suit->entries)
         if (e->kind == ENTRY_IS_OPERATIVE_PART && !e->is_in_force &&
             e->instance == entry->instance &&

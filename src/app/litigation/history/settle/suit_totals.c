@@ -34,10 +34,10 @@ static void add_stated_total(const struct loan_facts *f, const struct voucher_re
     const struct optional_amount total = suit_totals_read_amount(f, r, fields[0]);
     struct date                  day;
     if (!total.is_known || date_decode(loan_field_value(f, r, fields[1]), &day) != GZ_OK) return;
-    const struct dated_sum     sum = {days_since_1970_or_zero(day), money_fen(total.sum)};
-    const struct stated_total *last = list->n == 0 ? NULL : &list->all[list->n - 1];
+    const struct dated_sum sum = {days_since_1970_or_zero(day), money_fen(total.sum)};
+    const struct dated_sum last = list->n == 0 ? (struct dated_sum){0} : list->all[list->n - 1].sum;
     /* A record repeats the sums that it does not change. */
-    if (last != NULL && last->sum.day == sum.day && last->sum.amount == sum.amount) return;
+    if (list->n > 0 && last.day == sum.day && last.amount == sum.amount) return;
     ledger_cash_add_total(list, (struct stated_total){sum, !voucher_is_imported(r)}, pool);
 }
 
