@@ -56,6 +56,9 @@
     X(EFFECTIVE, "effective", M(SUIT), M(UNTIL), false)                                            \
     X(ENFORCEMENT, "enforcement", M(SUIT), 0, false)                                               \
     X(ENFORCEMENT_ENDED, "enforcement_ended", M(SUIT) | M(HOW), 0, false)                          \
+    X(ENFORCEMENT_AGREED, "enforcement_agreed", M(SUIT), M(UNTIL), false)                          \
+    X(DISTRIBUTION_SERVED, "distribution_served", M(SUIT), 0, false)                               \
+    X(DISTRIBUTION_OBJECTED, "distribution_objected", M(SUIT), 0, false)                           \
     X(PRESERVED, "preserved", M(THING) | M(KIND), M(SUIT) | M(UNTIL), false)                       \
     X(RELEASED, "released", M(THING), 0, false)                                                    \
     X(REFUNDED, "refunded", M(SUIT), 0, false)                                                     \

@@ -40,13 +40,20 @@ static bool ids_match_or_are_absent(uint32_t a, uint32_t b)
     return a == 0 || b == 0 || a == b;
 }
 
+/* A duty that begins in the enforcement does not end with the judgment's effect, which is placed
+ * late while its day is unknown. */
+static bool duty_ends_with_suit(const struct deadline_rule *rule)
+{
+    return (rule->key & DUTY_BY_SUIT) != 0 && rule->begins != ON(DISTRIBUTION_SERVED);
+}
+
 /* Whether a procedural duty, such as paying the court fee, is still pending: no event after
  * `starting_event` has ended or restarted it. */
 static bool is_procedural_duty_still_pending(const struct loan_timeline *c,
                                              const struct deadline_rule *rule,
                                              const struct past_event    *starting_event)
 {
-    const loan_event_set ends = rule->ends | (rule->key & DUTY_BY_SUIT ? ON_END_OF_SUIT : 0) |
+    const loan_event_set ends = rule->ends | (duty_ends_with_suit(rule) ? ON_END_OF_SUIT : 0) |
                                 (rule->key == DUTY_BY_SUIT_PARTY ? ON(DROPPED) : 0);
     for (const struct past_event *e = starting_event + 1; e < c->events + c->events_n; e++) {
         if (event_has_kind_in(e, ends) && ids_match_or_are_absent(e->suit, starting_event->suit) &&

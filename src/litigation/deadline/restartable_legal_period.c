@@ -14,6 +14,8 @@ struct restartable_period_state {
     /* The id of a pending suit that may prevent the legal period from expiring; 0 if there is
      * none. */
     uint32_t                                 pending_suit;
+    /* An 执行和解 was made, and no timely application for resumption has followed it. */
+    bool                                     is_agreement_standing;
 };
 
 static bool is_event_within_legal_period(const struct restartable_period_state *r,
@@ -40,6 +42,18 @@ static void extend_period_end_as_some_courts_allow(struct restartable_period_sta
                   period_end_after_months(&r->timeline->calendar, restart_day, r->months));
 }
 
+/* Unlike a renewal, this may bring the safe end forward. */
+static void set_safe_end_from(struct restartable_period_state *r, int32_t restart_day)
+{
+    r->safe_end = period_end_after_months(&r->timeline->calendar, restart_day, r->months);
+    r->restarted_on = restart_day;
+}
+
+static int32_t last_day_of_plan(const struct past_event *e)
+{
+    return e->until == NO_DAY ? e->on : later_day(e->on, e->until);
+}
+
 static bool legal_period_applies_to_party(const struct restartable_period_state *r, uint32_t party)
 {
     if (r->start.guarantor != 0) return party == r->start.guarantor;
@@ -52,7 +66,7 @@ static void restart_legal_period_after_event(struct restartable_period_state *r,
 {
     const bool    is_own = legal_period_applies_to_party(r, e->party),
                   is_promise = e->kind == EVENT_PROMISED;
-    const int32_t planned = is_promise && e->until != NO_DAY ? later_day(e->on, e->until) : e->on;
+    const int32_t planned = is_promise ? last_day_of_plan(e) : e->on;
     if (is_own && (e->kind != EVENT_DEMAND || e->is_delivered))
         extend_period_end_as_all_courts_allow(r, e,
                                               r->start.code == LAST_DAY_ENFORCE ? planned : e->on);
@@ -80,8 +94,37 @@ static void apply_event_to_limitation_period(struct restartable_period_state *r,
     }
 }
 
-/* Applies an event to the period for applying for enforcement. LAW 民诉解释#517: if enforcement
- * found no assets, the bank may reapply without a time limit. */
+/* A resumption uses up what an agreement or an enforcement without assets had allowed. */
+static void apply_application_for_enforcement(struct restartable_period_state *r,
+                                              const struct past_event         *e)
+{
+    if (e->on <= r->safe_end && (r->safe_end == NO_DAY || r->is_agreement_standing))
+        set_safe_end_from(r, e->on);
+    extend_period_end_as_all_courts_allow(r, e, e->on);
+    if (!is_event_within_legal_period(r, e)) return;
+    r->pending_suit = e->suit;
+    r->is_agreement_standing = false;
+}
+
+/* LAW 民诉解释#466 执行和解规定#10: the period runs anew from the agreement's last day. */
+static void apply_enforcement_agreement(struct restartable_period_state *r,
+                                        const struct past_event         *e)
+{
+    set_safe_end_from(r, last_day_of_plan(e));
+    extend_period_end_as_some_courts_allow(r, last_day_of_plan(e));
+    r->is_agreement_standing = true;
+}
+
+/* LAW 民诉解释#517 #518: no period binds the application that follows an enforcement without
+ * assets, but one binds the application that follows a withdrawal. */
+static void apply_end_of_enforcement(struct restartable_period_state *r, const struct past_event *e)
+{
+    if (e->choice == ENFORCEMENT_END_NO_ASSETS) r->safe_end = r->latest_possible_end = NO_DAY;
+    else if (r->safe_end == NO_DAY) set_safe_end_from(r, e->on);
+    if (r->pending_suit != 0) extend_period_end_as_some_courts_allow(r, e->on);
+    r->pending_suit = 0;
+}
+
 static void apply_event_to_enforcement_period(struct restartable_period_state *r,
                                               const struct past_event         *e)
 {
@@ -90,14 +133,9 @@ static void apply_event_to_enforcement_period(struct restartable_period_state *r
          timeline_suit_covers_note(timeline_suit_by_id(r->timeline, r->start.suit), e->note)))
         restart_legal_period_after_event(r, e);
     if (e->suit != r->start.suit) return;
-    if (e->kind == EVENT_ENFORCEMENT) {
-        extend_period_end_as_all_courts_allow(r, e, e->on);
-        if (is_event_within_legal_period(r, e)) r->pending_suit = e->suit;
-    } else if (e->kind == EVENT_ENFORCEMENT_ENDED) {
-        if (e->choice == ENFORCEMENT_END_NO_ASSETS) r->safe_end = r->latest_possible_end = NO_DAY;
-        if (r->pending_suit != 0) extend_period_end_as_some_courts_allow(r, e->on);
-        r->pending_suit = 0;
-    }
+    if (e->kind == EVENT_ENFORCEMENT) apply_application_for_enforcement(r, e);
+    if (e->kind == EVENT_ENFORCEMENT_AGREED) apply_enforcement_agreement(r, e);
+    if (e->kind == EVENT_ENFORCEMENT_ENDED) apply_end_of_enforcement(r, e);
 }
 
 struct unevaluated_deadline restartable_period_compute(
@@ -119,13 +157,13 @@ struct unevaluated_deadline restartable_period_compute(
         else if (start.code == LAST_DAY_ENFORCE) apply_event_to_enforcement_period(&r, e);
         else apply_event_to_limitation_period(&r, e);
     }
-    return (struct unevaluated_deadline){.code = start.code,
-                                         .note = start.note,
-                                         .party = start.guarantor,
-                                         .suit = start.suit != 0 ? start.suit : r.pending_suit,
-                                         .from = r.restarted_on,
-                                         .safe_end = r.safe_end,
-                                         .latest_end =
-                                             r.pending_suit != 0 ? NO_DAY : r.latest_possible_end,
-                                         .is_suspended_by_suit = r.pending_suit != 0};
+    return (struct unevaluated_deadline){
+        .code = start.code,
+        .note = start.note,
+        .party = start.guarantor,
+        .suit = start.suit != 0 ? start.suit : r.pending_suit,
+        .from = r.restarted_on,
+        .safe_end = r.safe_end,
+        .latest_end = r.pending_suit != 0 ? NO_DAY : r.latest_possible_end,
+        .is_suspended_by_suit = r.pending_suit != 0 && !r.is_agreement_standing};
 }

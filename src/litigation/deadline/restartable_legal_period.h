@@ -15,6 +15,7 @@ struct start_of_restartable_legal_period {
     uint32_t           suit;
 };
 /* Returns the deadline of a right after all events that renew its period. If a suit or enforcement
- * is still pending after the last event, the deadline is marked as suspended by that suit. */
+ * is still pending after the last event, the deadline is marked as suspended by that suit, unless
+ * an 执行和解 has halted the enforcement. */
 struct unevaluated_deadline restartable_period_compute(
     const struct loan_timeline *c, struct start_of_restartable_legal_period start);
