@@ -64,4 +64,12 @@ fields:
   - {name: auction_outcome, label: 拍卖结果, type: text, max: 16, class: C2, mask: none, store: business, required: false}
   - {name: same_thing, label: 同一财产, type: text, max: 64, class: C2, mask: hidden, required: false}
   - {name: room, label: 法庭, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: thing_owner, label: 财产所有人, type: text, max: 500, class: C2, mask: name, required: false}
+  - {name: freeze_rank, label: 查封顺位, type: text, max: 16, class: C1, mask: none, required: false}
+  - {name: extent, label: 处置范围, type: text, max: 16, class: C1, mask: none, required: false}
+  - {name: term_reason, label: 期限超过法定上限的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
+  - {name: thing_id, label: 财产标识, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: freeze_id, label: 各次查封的标识, type: text, max: 4000, class: C1, mask: none, required: false}
+  - {name: measure_id, label: 措施标识, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: same_id, label: 另一财产的标识, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

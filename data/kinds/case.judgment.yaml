@@ -86,4 +86,7 @@ fields:
   - {name: beside_orders, label: 台账余额仅供与判项核对, type: enum, choices: [是], class: C1, mask: none, required: false}
   - {name: deducted, label: 判项另已扣除的还款, type: text, max: 6000, class: C2, mask: hidden, store: business, required: false}
   - {name: placements, label: 各笔还款是否已扣除, type: text, max: 24000, class: C2, mask: hidden, required: false}
+  - {name: source, label: 款项来源的标识, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: source_thing, label: 款项所出财产的标识, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: one_limit, label: 担保物的价款是否计入保证限额, type: text, max: 16, class: C1, mask: none, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -547,6 +547,7 @@ static bool convert_asset_freeze_to_event(struct docket_conversion_state *c,
                    has_kind ? docket_outcome_label(asset_kind) : "财产", has_number ? "（第" : "",
                    c->entry->asset_number, has_number ? "项）" : "");
     ADD_EVENT(c, kind, .asset = bytes_str(key), .until = date_if_in_accepted_years(c->entry->until),
+              .code = bytes_str(has_kind ? "" : UNKNOWN_KIND_CODE),
               .choice = asset_kind == RESULT_MOVABLE          ? FROZEN_MOVABLE
                         : asset_kind == RESULT_OTHER_PROPERTY ? FROZEN_OTHER
                                                               : FROZEN_DEPOSIT);

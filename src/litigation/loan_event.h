@@ -5,6 +5,9 @@
 #include "litigation/memory_pool.h"
 
 #define EVENT_BANK "bank" /* the bank as the party of an event */
+/* The code of a freeze's event if nobody has stated its kind. Its term is then that of a deposit.
+ */
+#define UNKNOWN_KIND_CODE "kind_unknown"
 
 enum { EVENT_NUMBER_LIMIT = 1200 }; /* the most days or months that a loan event may state */
 

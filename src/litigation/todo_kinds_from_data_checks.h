@@ -3,7 +3,8 @@
 #pragma once
 
 #define MONEY_EXPECTED_ADVICE                                                                      \
-    "请向法院领款，到账后登记执行款；流拍或不再有款项的，登记“解除执行措施”。"
+    "请向法院领款，到账后登记回款，选择款项来源；不再有款项的，登记“解除执行措施”。"
+#define SALE_OPEN_ADVICE "请向法院了解，并在“财产”中登记。"
 
 #define DAY_TASKS_OF_CHECKS(X)                                                                     \
     X(LACKING, "lacking", DAY_OFFICER, "件案件的贷款没有新的余额", "已结清的贷款不能继续起诉。",   \
@@ -20,6 +21,11 @@
       PLACE_DAYS, NULL, "款项待到账")                                                              \
     X(MONEY_EXPECTED, "money_expected", DAY_OFFICER, "件案件的执行措施应有款项到账",               \
       MONEY_EXPECTED_ADVICE, "登记执行款", "", "办理", PLACE_PROGRESS, NULL, "款项待到账")         \
+    X(SALE_OPEN, "sale_open", DAY_OFFICER, "件案件的拍卖结果或成交裁定待登记", SALE_OPEN_ADVICE,   \
+      "登记", "", "办理", PLACE_DAYS, NULL, "拍卖待登记")                                          \
+    X(OLD_PROPERTY, "old_property", DAY_OFFICER, "件案件有升级前的财产登记待核对",                 \
+      "请对照文书更正；登记无误的，由复核人确认。", "核对", "", "核对", PLACE_DAYS, NULL,          \
+      "核对财产")                                                                                  \
     X(AGREEMENT, "agreement", DAY_OFFICER, "件案件的执行和解待处理", "各期情况见案件页面。",       \
       "办理", "", "办理", PLACE_PROGRESS, NULL, "执行和解")                                        \
     X(SUM_STOPPED, "sum_stopped", DAY_OFFICER, "件案件的欠款待核定",                               \

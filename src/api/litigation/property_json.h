@@ -3,7 +3,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/litigation/history/state/case_property.h"
+#include "app/litigation/report/shown_property.h"
 
-/* Returns a new Property, or NULL if out of memory. `is_needless`: see needless_freezes.h. */
-json_t *property_json(const struct property *p, struct date day, bool is_needless);
+/* Returns a new Property, or NULL if out of memory. */
+json_t *property_json(const struct shown_property *shown, struct date day);

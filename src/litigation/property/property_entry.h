@@ -42,7 +42,7 @@ struct property_entry {
     const char *party;   /* the debtor against whom a measure is taken, by his label */
     const char *freeze;  /* of a release, a ruling or 以物抵债: all that it ends, between spaces */
     const char *measure; /* of a sale: its own, or that of the measure that becomes the sale */
-    const char *other;
+    const char *other;   /* In any entry but a joining, a thing that this one is not. */
     /* The text from which the identifiers follow, if the entry has none of its own: the court's
      * number, or the name in a stored entry. */
     const char *key;

@@ -34,8 +34,8 @@ static void copy_entries(struct list_builder *x, struct property_entries entries
 {
     POOL_EACH(given, entries) {
         struct property_entry e = *given;
-        const char **const    texts[] = {&e.loan,  &e.suit,  &e.record, &e.origin,  &e.thing, &e.name,
-                                         &e.owner, &e.party, &e.freeze, &e.measure, &e.other, &e.key};
+        const char **const texts[] = {&e.loan,  &e.suit,  &e.record, &e.origin,  &e.thing, &e.name,
+                                      &e.owner, &e.party, &e.freeze, &e.measure, &e.other, &e.key};
         for (size_t i = 0; i < COUNT_OF(texts); i++)
             if (*texts[i] == NULL) *texts[i] = "";
         POOL_APPEND(x->pool, x->list.entries, &e);
@@ -67,7 +67,8 @@ static struct property describe_thing(const struct list_builder *x, const char *
     const struct property_entry *named = NULL, *owned = NULL, *typed = NULL;
     struct property              row = {id, .owners = ""};
     bool                         has_several_parties = false;
-    EACH_ENTRY(e, x) {
+    EACH_ENTRY(e, x)
+    {
         if (!is_same(e->thing, id) || class_of_listing(e) < 0) continue;
         if (row.loan == NULL) row.loan = e->loan;
         if (was_entered_before(e, named)) named = e;
@@ -93,9 +94,10 @@ static struct property describe_thing(const struct list_builder *x, const char *
 
 static void add_things(struct list_builder *x)
 {
-    for (int class = 0; class <= 3; class++)
-        EACH_ENTRY(e, x) {
-            if (class_of_listing(e) != class || property_by_id(&x->list, e->thing) != NULL) continue;
+    for (int class = 0; class <= 3; class++) EACH_ENTRY(e, x)
+        {
+            if (class_of_listing(e) != class || property_by_id(&x->list, e->thing) != NULL)
+                continue;
             const struct property row = describe_thing(x, e->thing);
             POOL_APPEND(x->pool, x->list.rows, &row);
         }
@@ -112,10 +114,10 @@ static int32_t row_of(const struct list_builder *x, const char *thing)
 static bool is_parted(const struct list_builder *x, struct property_link link)
 {
     EACH_ENTRY(e, x)
-        if (e->act == PROPERTY_PARTED && strcmp(e->origin, link.origin) > 0 &&
-            ((is_same(e->thing, link.thing) && is_same(e->other, link.other)) ||
-             (is_same(e->thing, link.other) && is_same(e->other, link.thing))))
-            return true;
+    if (e->act != PROPERTY_JOINED && strcmp(e->origin, link.origin) > 0 &&
+        ((is_same(e->thing, link.thing) && is_same(e->other, link.other)) ||
+         (is_same(e->thing, link.other) && is_same(e->other, link.thing))))
+        return true;
     return false;
 }
 
@@ -150,7 +152,7 @@ static bool join_things(struct list_builder *x, const char *thing, const char *o
     struct property_link link = {thing, other_thing, .origin = origin};
     struct properties   *rows = &x->list.rows;
     struct property     *one = property_by_id(&x->list, thing),
-                        *other = property_by_id(&x->list, other_thing);
+                    *other = property_by_id(&x->list, other_thing);
     if (is_parted(x, link)) return false;
     if (one == NULL || other == NULL || one == other) return true;
     struct property *kept = one < other ? one : other, *joined = one < other ? other : one;
@@ -170,15 +172,15 @@ static bool is_equal_security(const struct property_entry *a, const struct prope
 static bool is_only_such_security(const struct list_builder *x, const struct property_entry *e)
 {
     EACH_ENTRY(other, x)
-        if (other != e && is_same(other->loan, e->loan) && is_equal_security(e, other))
-            return false;
+    if (other != e && is_same(other->loan, e->loan) && is_equal_security(e, other)) return false;
     return is_equal_security(e, e);
 }
 
 /* One house often secures all loans of a case. */
 static void join_securities(struct list_builder *x)
 {
-    EACH_ENTRY(e, x) {
+    EACH_ENTRY(e, x)
+    {
         if (e->act != PROPERTY_SECURITY || !is_only_such_security(x, e)) continue;
         const struct property_entry *first = x->list.entries.all;
         while (!is_equal_security(e, first) || !is_only_such_security(x, first)) first++;
@@ -191,10 +193,10 @@ static void join_request(struct list_builder *x, const struct property_entry *re
 {
     const struct property *own = property_by_id(&x->list, request->thing), *namesake = NULL;
     EACH_ENTRY(e, x)
-        if (e->act == PROPERTY_REQUESTED ? !is_same(e->thing, request->thing) &&
-                                               is_same(e->name, request->name)
-                                         : e->act < PROPERTY_JOINED && is_same(e->thing, request->thing))
-            return;
+    if (e->act == PROPERTY_REQUESTED
+            ? !is_same(e->thing, request->thing) && is_same(e->name, request->name)
+            : e->act < PROPERTY_JOINED && is_same(e->thing, request->thing))
+        return;
     POOL_EACH(row, x->list.rows) {
         if (row == own || !is_same(row->name, request->name)) continue;
         if (namesake != NULL) return;
@@ -211,13 +213,14 @@ static bool is_stored_term(const struct property_entry *e)
 /* Whether each stored entry of the freeze `a` has its equal in the freeze `b`. */
 static bool is_repeated_in(const struct list_builder *x, const char *a, const char *b)
 {
-    EACH_ENTRY(e, x) {
+    EACH_ENTRY(e, x)
+    {
         bool is_found = !is_stored_term(e) || !is_same(e->freeze, a);
         if (is_found) continue;
         EACH_ENTRY(other, x)
-            is_found |= is_stored_term(other) && is_same(other->freeze, b) && other->act == e->act &&
-                        other->kind == e->kind && is_same_day(other->on, e->on) &&
-                        is_same_day(other->until, e->until);
+        is_found |= is_stored_term(other) && is_same(other->freeze, b) && other->act == e->act &&
+                    other->kind == e->kind && is_same_day(other->on, e->on) &&
+                    is_same_day(other->until, e->until);
         if (!is_found) return false;
     }
     return true;
@@ -227,22 +230,23 @@ static const struct property_entry *find_stored_original(const struct list_build
                                                          const struct property_entry *copy)
 {
     EACH_ENTRY(e, x)
-        if (e < copy && is_stored_term(e) && is_same(e->key, copy->key) &&
-            !is_same(e->loan, copy->loan) && is_repeated_in(x, e->freeze, copy->freeze) &&
-            is_repeated_in(x, copy->freeze, e->freeze))
-            return e;
+    if (e < copy && is_stored_term(e) && is_same(e->key, copy->key) &&
+        !is_same(e->loan, copy->loan) && is_repeated_in(x, e->freeze, copy->freeze) &&
+        is_repeated_in(x, copy->freeze, e->freeze))
+        return e;
     return NULL;
 }
 
 /* Earlier releases saved a pasted freeze on each loan of its case. */
 static void share_stored_freezes(struct list_builder *x)
 {
-    EACH_ENTRY(e, x) {
+    EACH_ENTRY(e, x)
+    {
         const struct property_entry *first = is_stored_term(e) ? find_stored_original(x, e) : NULL;
         if (first == NULL || !join_things(x, first->thing, e->thing, "")) continue;
         POOL_APPEND(x->pool, x->aliases, (&(struct freeze_alias){e->freeze, first->freeze}));
         EACH_ENTRY(copy, x)
-            copy->is_revoked = is_stored_term(copy) && is_same(copy->freeze, e->freeze);
+        copy->is_revoked = is_stored_term(copy) && is_same(copy->freeze, e->freeze);
     }
 }
 
@@ -251,9 +255,9 @@ static void join_all_things(struct list_builder *x)
     join_securities(x);
     share_stored_freezes(x);
     EACH_ENTRY(e, x)
-        if (e->act == PROPERTY_JOINED) (void)join_things(x, e->thing, e->other, e->origin);
+    if (e->act == PROPERTY_JOINED) (void)join_things(x, e->thing, e->other, e->origin);
     EACH_ENTRY(e, x)
-        if (e->act == PROPERTY_REQUESTED) join_request(x, e);
+    if (e->act == PROPERTY_REQUESTED) join_request(x, e);
     POOL_EACH(link, x->list.links) link->row = row_of(x, link->thing);
 }
 
@@ -269,11 +273,12 @@ static int32_t day_of_entry(const struct property_entry *e)
 /* What was entered about an undated freeze after its import has happened after it. */
 static void place_undated_freezes(struct list_builder *x)
 {
-    EACH_ENTRY(e, x) {
+    EACH_ENTRY(e, x)
+    {
         if (e->act != PROPERTY_FREEZE || date_is_known(e->on) || !date_is_known(e->until)) continue;
         EACH_ENTRY(later, x)
-            if (strcmp(later->origin, e->origin) > 0 && strstr(later->freeze, e->freeze) != NULL)
-                e->place = date_earlier(e->place, later->on);
+        if (strcmp(later->origin, e->origin) > 0 && strstr(later->freeze, e->freeze) != NULL)
+            e->place = date_earlier(e->place, later->on);
     }
 }
 
@@ -343,7 +348,7 @@ static void apply_stored_result(struct list_builder *x, const struct property_en
     struct property_measure *last = NULL;
     const int32_t            row = row_of(x, e->thing);
     POOL_EACH(m, x->list.measures)
-        if (m->is_stored && m->row == row && row != PROPERTY_NO_ROW &&
+        if (m->is_stored && m->row == row && row != PROPERTY_NO_ROW && is_same(m->loan, e->loan) &&
             property_measure_is_listing(m) && !date_is_before(e->on, property_measure_first_day(m)))
             last = m;
     if (last == NULL) return;
@@ -354,7 +359,8 @@ static void apply_stored_result(struct list_builder *x, const struct property_en
 }
 
 /* Ends the thing's listings whose day has come, and returns whether there was any. A court may list
- * a thing again on the day on which it was unsold, so that listing is spared if another has ended. */
+ * a thing again on the day on which it was unsold, so that listing is spared if another has ended.
+ */
 static bool end_listings(struct list_builder *x, const struct property_entry *e,
                          enum measure_result result)
 {
@@ -365,7 +371,8 @@ static bool end_listings(struct list_builder *x, const struct property_entry *e,
             date_is_before(e->on, property_measure_first_day(m)))
             continue;
         if (is_same_day(m->on, e->on) && has_ended) continue;
-        if (e->act == PROPERTY_MEASURE && is_same_day(property_measure_first_day(m), e->on)) continue;
+        if (e->act == PROPERTY_MEASURE && is_same_day(property_measure_first_day(m), e->on))
+            continue;
         m->result = result;
         m->ended_on = e->on;
         has_ended = true;
@@ -419,19 +426,20 @@ static bool is_result(const struct property_entry *e)
 static void add_measures(struct list_builder *x)
 {
     EACH_ENTRY(e, x)
-        if (e->act == PROPERTY_MEASURE) add_measure(x, e);
+    if (e->act == PROPERTY_MEASURE) add_measure(x, e);
     EACH_ENTRY(e, x)
-        if (is_result(e) && e->is_stored) apply_stored_result(x, e);
-    EACH_ENTRY(e, x) {
+    if (is_result(e) && e->is_stored) apply_stored_result(x, e);
+    EACH_ENTRY(e, x)
+    {
         if (e->is_stored) continue;
         if (is_result(e)) apply_result(x, e);
         if (e->act == PROPERTY_MEASURE && e->measure_kind >= MEASURE_AUCTION)
             (void)end_listings(x, e, MEASURE_IS_OVERTAKEN);
     }
     EACH_ENTRY(e, x)
-        if (e->act == PROPERTY_RULED) apply_ruling(x, e);
+    if (e->act == PROPERTY_RULED) apply_ruling(x, e);
     EACH_ENTRY(e, x)
-        if (e->act == PROPERTY_LIFTED) apply_lifting(x, e);
+    if (e->act == PROPERTY_LIFTED) apply_lifting(x, e);
 }
 
 /* --- how far a thing has been turned into money ----------------------------------------------- */
@@ -450,11 +458,13 @@ static enum auction_step step_of_measure(const struct property_measure *m)
     if (m->result == MEASURE_IS_SOLD) return step_of_sale(m);
     if (m->result == MEASURE_IS_UNSOLD) return AUCTION_UNSOLD;
     if (property_measure_is_listing(m))
-        return is_lifted ? AUCTION_LIFTED
+        return is_lifted                    ? AUCTION_LIFTED
                : m->kind == MEASURE_AUCTION ? AUCTION_LISTED
                                             : AUCTION_OFFERED;
     if (is_lifted || m->kind < MEASURE_APPRAISAL) return AUCTION_ABSENT;
-    return m->kind == MEASURE_APPRAISAL ? AUCTION_VALUED : m->is_part ? AUCTION_PART : AUCTION_TAKEN;
+    return m->kind == MEASURE_APPRAISAL ? AUCTION_VALUED
+           : m->is_part                 ? AUCTION_PART
+                                        : AUCTION_TAKEN;
 }
 
 static struct date day_of_step(const struct property_measure *m, enum auction_step step)
@@ -484,11 +494,12 @@ static void set_step(struct list_builder *x, struct property *row)
 {
     const struct property_measure *last = NULL;
     PROPERTY_EACH(m, &x->list, measures, row)
-        if (step_of_measure(m) != AUCTION_ABSENT && is_later_step(m, last)) last = m;
+    if (step_of_measure(m) != AUCTION_ABSENT && is_later_step(m, last)) last = m;
     if (last == NULL) return;
     row->auction = step_of_measure(last);
     row->auction_on = day_of_step(last, row->auction);
-    PROPERTY_EACH(m, &x->list, measures, row) {
+    PROPERTY_EACH(m, &x->list, measures, row)
+    {
         if (property_measure_is_sale(m)) row->price_fen += m->price_fen;
         if (has_transferred_whole(last) && property_measure_is_open_listing(m))
             m->result = MEASURE_IS_OVERTAKEN;
@@ -497,7 +508,8 @@ static void set_step(struct list_builder *x, struct property *row)
 
 static void set_values(struct list_builder *x)
 {
-    EACH_ENTRY(e, x) {
+    EACH_ENTRY(e, x)
+    {
         const bool is_value = e->act == PROPERTY_VALUED ||
                               (e->act == PROPERTY_MEASURE && e->measure_kind == MEASURE_APPRAISAL);
         struct property *row = is_value && e->fen > 0 ? property_by_id(&x->list, e->thing) : NULL;
@@ -522,15 +534,16 @@ static bool sets_term(const struct property_entry *e)
 /* The entries must still be loan by loan. A stored waiver names a freeze by its key. */
 static void add_freezes(struct list_builder *x)
 {
-    EACH_ENTRY(e, x) {
+    EACH_ENTRY(e, x)
+    {
         const char *id = id_of_freeze(x, e->freeze);
         if (!sets_term(e)) continue;
         struct property_freeze *known = property_freeze_by_id(&x->list, id);
         if (known != NULL && e->key[0] != 0) known->key = e->key;
         if (known != NULL) continue;
-        const struct property_freeze f = {id,      e->key[0] != 0 ? e->key : id, e->loan,          "",
-                                          e->name, row_of(x, e->thing),          .record = "",
-                                          .released_by = ""};
+        const struct property_freeze f = {
+            id,      e->key[0] != 0 ? e->key : id, e->loan,      "",
+            e->name, row_of(x, e->thing),          .record = "", .released_by = ""};
         POOL_APPEND(x->pool, x->list.freezes, &f);
     }
 }
@@ -567,8 +580,8 @@ static void set_end(struct property_freeze *f, const struct property_entry *e)
         f->careful = property_lawful_end(f->kind, e->on, previous);
 }
 
-/* A later term ends the doubt about an earlier one's length, and a release ends all. Two ends of one
- * day may be those of two things with one name. */
+/* A later term ends the doubt about an earlier one's length, and a release ends all. Two ends of
+ * one day may be those of two things with one name. */
 static void note_doubts(struct list_builder *x, const struct property_freeze *f,
                         const struct property_entry *e)
 {
@@ -604,17 +617,19 @@ static void apply_term(struct list_builder *x, struct property_freeze *f,
     note_doubts(x, f, e);
     if (e->kind != CHOICE_NONE || e->is_stored) f->kind = e->kind;
     if (is_first || is_promotion) f->is_waiting = e->is_waiting && !is_promotion;
-    if (!is_promotion || date_is_known(e->until) || !date_is_before(e->on, f->careful)) set_end(f, e);
+    if (!is_promotion || date_is_known(e->until) || !date_is_before(e->on, f->careful))
+        set_end(f, e);
     if (is_same(e->loan, f->loan) && (e->suit[0] != 0 || e->is_stored)) f->suit = e->suit;
     f->since = e->on;
     f->record = e->record;
     /* An event without an end asks staff for it, which a waiting freeze may well lack. */
     const bool has_end = f->end == FREEZE_END_STATED || f->is_waiting || is_promotion;
-    add_event(x, f, e,
-              (struct loan_event){EVENT_PRESERVED, .until = has_end ? f->careful : (struct date){0},
-                                  .suit = bytes_str(e->suit),
-                                  .code = bytes_str(f->kind == CHOICE_NONE ? UNKNOWN_KIND_CODE : ""),
-                                  .choice = f->kind == CHOICE_NONE ? FROZEN_DEPOSIT : f->kind});
+    add_event(
+        x, f, e,
+        (struct loan_event){EVENT_PRESERVED, .until = has_end ? f->careful : (struct date){0},
+                            .suit = bytes_str(e->suit),
+                            .code = bytes_str(f->kind == CHOICE_NONE ? UNKNOWN_KIND_CODE : ""),
+                            .choice = f->kind == CHOICE_NONE ? FROZEN_DEPOSIT : f->kind});
 }
 
 static bool names_freeze(const struct list_builder *x, const struct property_entry *e,
@@ -629,7 +644,8 @@ static bool names_freeze(const struct list_builder *x, const struct property_ent
 static bool ends_freezes(const struct list_builder *x, const struct property_entry *e)
 {
     if (e->act == PROPERTY_RELEASED) return true;
-    const struct property_measure *m = e->is_whole ? property_measure_by_id(&x->list, e->measure) : NULL;
+    const struct property_measure *m =
+        e->is_whole ? property_measure_by_id(&x->list, e->measure) : NULL;
     return m != NULL && has_transferred_whole(m);
 }
 
@@ -648,7 +664,8 @@ static void release_freezes(struct list_builder *x, const struct property_entry 
 
 static void follow_freezes(struct list_builder *x)
 {
-    EACH_ENTRY(e, x) {
+    EACH_ENTRY(e, x)
+    {
         struct property_freeze *f =
             sets_term(e) ? property_freeze_by_id(&x->list, id_of_freeze(x, e->freeze)) : NULL;
         if (f != NULL) apply_term(x, f, e);
@@ -677,7 +694,8 @@ struct property_list property_list_build(struct property_entries entries, struct
 void property_list_add_payment(struct property_list *list, struct property_payment paid)
 {
     struct property_measure *m = property_measure_by_id(list, paid.measure);
-    struct property *row = m != NULL ? property_by_row(list, m->row) : property_by_id(list, paid.thing);
+    struct property         *row =
+        m != NULL ? property_by_row(list, m->row) : property_by_id(list, paid.thing);
     if (m != NULL) m->is_paid = true;
     if (row != NULL) *(paid.is_in_kind ? &row->in_kind_fen : &row->cash_fen) += paid.fen;
 }

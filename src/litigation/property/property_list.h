@@ -14,8 +14,6 @@
 #include "litigation/property/property_entry.h"
 
 enum { PROPERTY_NO_ROW = -1 };
-/* The code of a freeze's event if nobody has stated its kind. Its term is then that of a deposit. */
-#define UNKNOWN_KIND_CODE "kind_unknown"
 
 /* Caches store the numbers of the next three enums. */
 enum freeze_end {
@@ -40,14 +38,14 @@ enum auction_step {
 enum measure_result { MEASURE_IS_OPEN, MEASURE_IS_UNSOLD, MEASURE_IS_SOLD, MEASURE_IS_OVERTAKEN };
 
 struct property {
-    const char            *id, *name, *owners; /* owners: security_wording.h */
-    const char            *loan;               /* the case's first loan that names it */
-    enum property_security security;
+    const char                           *id, *name, *owners; /* owners: security_wording.h */
+    const char                           *loan; /* the case's first loan that names it */
+    enum property_security                security;
     enum loan_event_multiple_choice_value kind;
     bool                                  is_undescribed, is_lead;
     enum auction_step                     auction;
-    struct date auction_on; /* of a listing, the day of the auction if that is known */
-    int64_t     value_fen, price_fen, cash_fen, in_kind_fen; /* 0: none is known */
+    struct date            auction_on; /* of a listing, the day of the auction if that is known */
+    int64_t                value_fen, price_fen, cash_fen, in_kind_fen; /* 0: none is known */
     /* The rest is not cached. */
     struct date            lead_on;       /* when staff last entered it as a lead */
     struct identifier_list ids;           /* its own, and those of the things joined to it */
@@ -59,20 +57,20 @@ struct properties {
 };
 
 struct property_freeze {
-    const char     *id;
-    const char     *key;         /* the `asset` of its events and deadlines */
-    const char     *loan, *suit; /* Only this loan has its events. */
-    const char     *name;        /* as its first entry calls the thing */
-    int32_t         row;         /* the thing's index */
-    enum freeze_end end;
-    struct date     since, until;
+    const char                           *id;
+    const char                           *key;         /* the `asset` of its events and deadlines */
+    const char                           *loan, *suit; /* Only this loan has its events. */
+    const char                           *name;        /* as its first entry calls the thing */
+    int32_t                               row;         /* the thing's index */
+    enum freeze_end                       end;
+    struct date                           since, until;
     /* The day to which its renewal counts. It is before `until` if that exceeds the lawful term. */
     struct date                           careful;
     enum loan_event_multiple_choice_value kind;
     bool                                  is_waiting;
     /* The rest is not cached. */
-    const char *record;      /* of its newest term; "" if a docket has that */
-    const char *released_by; /* the entry's evidence number */
+    const char                           *record; /* of its newest term; "" if a docket has that */
+    const char                           *released_by; /* the entry's evidence number */
 };
 
 /* A search, seizure, appraisal, listing, sale or 以物抵债. A sale is an auction or a private sale
@@ -86,13 +84,13 @@ struct property_measure {
     struct date                           on, until, ended_on, ruled_on, lifted_on;
     bool                                  is_stored;
     /* The rest is not cached. */
-    const char *key, *lifting_record;
-    int64_t     price_fen;
-    bool        is_whole, is_part; /* A stored sale or 以物抵债 says neither. */
-    bool        has_bid;           /* The sale itself is entered, and not only its ruling. */
-    bool        is_paid;
+    const char                           *key, *lifting_record;
+    int64_t                               price_fen;
+    bool is_whole, is_part; /* A stored sale or 以物抵债 says neither. */
+    bool has_bid;           /* The sale itself is entered, and not only its ruling. */
+    bool is_paid;
     /* Stored entries alone show that it brings no money. */
-    bool        has_stored_end;
+    bool has_stored_end;
 };
 
 /* Two things that staff or a rule have found to be one. */

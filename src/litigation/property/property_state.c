@@ -103,14 +103,15 @@ const struct property_freeze *property_main_freeze(const struct property_list *l
 {
     const struct property_freeze *best = NULL;
     PROPERTY_EACH(f, list, freezes, p)
-        if (best == NULL || tells_more(f, best, day)) best = f;
+    if (best == NULL || tells_more(f, best, day)) best = f;
     return best;
 }
 
 /* A right, such as a share, is frozen although its kind is that of a house. */
 const char *property_freeze_word(enum loan_event_multiple_choice_value kind, const char *name)
 {
-    if (kind == FROZEN_DEPOSIT || words_any_in(bytes_str(name), WORDS("冻结", "股", "债权", "账户")))
+    if (kind == FROZEN_DEPOSIT ||
+        words_any_in(bytes_str(name), WORDS("冻结", "股", "债权", "账户")))
         return "冻结";
     return kind == CHOICE_NONE ? "查封、冻结" : "查封";
 }
@@ -119,8 +120,9 @@ const char *property_freeze_word(enum loan_event_multiple_choice_value kind, con
 struct date property_lawful_end(enum loan_event_multiple_choice_value kind, struct date on,
                                 struct date previous)
 {
-    return date_of_days(asset_freeze_statutory_end_day(
-        days_since_1970_or_zero(date_later(on, previous)), kind == CHOICE_NONE ? FROZEN_OTHER : kind));
+    return date_of_days(
+        asset_freeze_statutory_end_day(days_since_1970_or_zero(date_later(on, previous)),
+                                       kind == CHOICE_NONE ? FROZEN_OTHER : kind));
 }
 
 /* --- measures --------------------------------------------------------------------------------- */

@@ -31,7 +31,7 @@ const char *property_auction_label(const struct property *p);
 
 enum freeze_state { FREEZE_NONE, FREEZE_STANDS, FREEZE_LAPSED, FREEZE_RELEASED };
 /* A waiting freeze never lapses. NULL has the state FREEZE_NONE. */
-enum freeze_state             property_freeze_state(const struct property_freeze *f, struct date day);
+enum freeze_state property_freeze_state(const struct property_freeze *f, struct date day);
 /* Returns the freeze that best tells how the thing is held, or NULL: of those that stand, a first
  * one that ends soonest, and otherwise the last to have lapsed or been released. */
 const struct property_freeze *property_main_freeze(const struct property_list *list,

@@ -37,10 +37,12 @@ static void add(struct property_entry e)
     if (e.act > PROPERTY_LEAD) e.record = e.origin = numbered("r", entries.n);
     POOL_APPEND(&pool, entries, &e);
 }
-#define ADD(act, when, ...) add((struct property_entry){PROPERTY_##act, .on = day(when), __VA_ARGS__})
-#define HOUSE               .thing = "house", .name = "房产"
+#define ADD(act, when, ...)                                                                        \
+    add((struct property_entry){PROPERTY_##act, .on = day(when), __VA_ARGS__})
+#define HOUSE .thing = "house", .name = "房产"
 #define STORED(of, text)                                                                           \
-    .loan = (of), .thing = of text, .freeze = of text, .name = (text), .key = (text), .is_stored = true
+    .loan = (of), .thing = of text, .freeze = of text, .name = (text), .key = (text),              \
+    .is_stored = true
 
 static struct property_list build(void)
 {
@@ -57,10 +59,12 @@ static void assert_day(struct date d, const char *text)
 static void a_sold_house_keeps_its_freeze_until_the_ruling(void **)
 {
     begin();
-    ADD(FREEZE, "2024-01-25", HOUSE, .freeze = "f", .kind = FROZEN_OTHER, .until = day("2027-01-24"));
+    ADD(FREEZE, "2024-01-25", HOUSE, .freeze = "f", .kind = FROZEN_OTHER,
+        .until = day("2027-01-24"));
     ADD(SOLD, "2026-09-10", HOUSE, .measure = "sale", .fen = 100);
     struct property_list list = build();
-    assert_true(list.rows.all->auction == AUCTION_BID && list.freezes.all->end == FREEZE_END_STATED);
+    assert_true(list.rows.all->auction == AUCTION_BID &&
+                list.freezes.all->end == FREEZE_END_STATED);
     assert_int_equal(property_measure_task(list.measures.all).wants, TASK_RULING);
     ADD(RULED, "2026-09-25", HOUSE, .measure = "sale", .freeze = "f", .is_whole = true);
     list = build();
@@ -74,7 +78,8 @@ static void a_sold_house_keeps_its_freeze_until_the_ruling(void **)
 static void an_overlong_end_counts_to_the_lawful_one(void **)
 {
     begin();
-    ADD(FREEZE, "2026-12-02", HOUSE, .freeze = "f", .kind = FROZEN_DEPOSIT, .until = day("2029-12-01"));
+    ADD(FREEZE, "2026-12-02", HOUSE, .freeze = "f", .kind = FROZEN_DEPOSIT,
+        .until = day("2029-12-01"));
     const struct property_list list = build();
     assert_day(list.freezes.all->until, "2029-12-01");
     assert_day(list.events.all->event.until, "2027-12-02");
@@ -108,8 +113,10 @@ static void a_thing_may_be_listed_again_on_the_day_on_which_it_is_unsold(void **
 static void securities_of_two_loans_are_one_unless_a_loan_has_two_such(void **)
 {
     begin();
-    add((struct property_entry){PROPERTY_SECURITY, "A", .thing = "a", .name = "车位", .owner = "甲"});
-    add((struct property_entry){PROPERTY_SECURITY, "B", .thing = "b", .name = "车位", .owner = "甲"});
+    add((struct property_entry){PROPERTY_SECURITY, "A", .thing = "a", .name = "车位",
+                                .owner = "甲"});
+    add((struct property_entry){PROPERTY_SECURITY, "B", .thing = "b", .name = "车位",
+                                .owner = "甲"});
     struct property_list list = build();
     assert_true(list.rows.n == 1 && list.rows.all->secured_loans.n == 2);
     ADD(PARTED, "2027-01-01", .thing = "b", .other = "a");
@@ -117,7 +124,8 @@ static void securities_of_two_loans_are_one_unless_a_loan_has_two_such(void **)
     ADD(JOINED, "2027-01-01", .thing = "a", .other = "b");
     assert_int_equal(build().rows.n, 1);
     entries.n = 2;
-    add((struct property_entry){PROPERTY_SECURITY, "B", .thing = "c", .name = "车位", .owner = "甲"});
+    add((struct property_entry){PROPERTY_SECURITY, "B", .thing = "c", .name = "车位",
+                                .owner = "甲"});
     assert_int_equal(build().rows.n, 3);
 }
 
@@ -137,10 +145,12 @@ static void two_loans_share_a_stored_freeze_only_if_all_its_entries_are_equal(vo
 static void a_stored_sale_releases_nothing_and_doubtful_ends_keep_their_reminders(void **)
 {
     begin();
-    ADD(FREEZE, "2026-01-20", STORED("A", "存款"), .kind = FROZEN_DEPOSIT, .until = day("2029-01-19"));
+    ADD(FREEZE, "2026-01-20", STORED("A", "存款"), .kind = FROZEN_DEPOSIT,
+        .until = day("2029-01-19"));
     ADD(FREEZE, "2026-02-01", STORED("A", "商铺"), .until = day("2027-01-31"));
     ADD(FREEZE, "2026-02-01", STORED("A", "商铺"), .until = day("2027-12-04"));
-    ADD(MEASURE, "2026-03-01", STORED("A", "商铺"), .measure = "m", .measure_kind = MEASURE_AUCTION);
+    ADD(MEASURE, "2026-03-01", STORED("A", "商铺"), .measure = "m",
+        .measure_kind = MEASURE_AUCTION);
     ADD(SOLD, "2026-04-01", STORED("A", "商铺"));
     const struct property_list list = build();
     assert_day(list.freezes.all[0].careful, "2029-01-19");
@@ -176,8 +186,12 @@ struct true_thing {
 
 static struct property_entry entry_on(const struct true_thing *t, enum property_act act, int32_t on)
 {
-    return (struct property_entry){act,           below(2) ? "A" : "B", .on = date_of_days(on),
-                                   .thing = t->id, .name = "工资账户",   .kind = FROZEN_DEPOSIT};
+    return (struct property_entry){act,
+                                   below(2) ? "A" : "B",
+                                   .on = date_of_days(on),
+                                   .thing = t->id,
+                                   .name = "工资账户",
+                                   .kind = FROZEN_DEPOSIT};
 }
 
 /* An earlier release knew a freeze by its loan and its name, and nothing of a rank. */
@@ -301,8 +315,8 @@ static void check_thing(const struct property_list *list, const struct true_thin
         EXPECT(date_to_days(last->until) == own->end && f->is_waiting == own->is_waiting);
     }
     PROPERTY_EACH(m, list, measures, property_by_id(list, t->id))
-        EXPECT(property_measure_task(m).wants ==
-               (date_is_known(m->ruled_on) ? TASK_MONEY : TASK_NOTHING));
+    EXPECT(property_measure_task(m).wants ==
+           (date_is_known(m->ruled_on) ? TASK_MONEY : TASK_NOTHING));
 }
 
 static void every_freeze_that_stands_is_reminded_of_in_any_order_of_entry(void **)

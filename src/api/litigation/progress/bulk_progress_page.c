@@ -209,18 +209,6 @@ static const char *remark_on_freeze(const struct suit_at_step *x, const struct d
                                                                                 : NULL;
 }
 
-/* Returns the stored word for the kind of the frozen thing, or NULL if nobody has stated it. */
-static const char *kind_of_frozen_thing(const struct loan_history *h, const char *thing)
-{
-    const char *kind = NULL;
-    POOL_EACH(e, h->events)
-        if (e->kind == EVENT_PRESERVED && bytes_equal_c_string(e->asset, thing) &&
-            !bytes_equal_c_string(e->code, UNKNOWN_KIND_CODE) && e->choice >= FROZEN_DEPOSIT &&
-            e->choice <= FROZEN_OTHER)
-            kind = manual_entry_field_by_key("kind")->choice_labels[e->choice - FROZEN_DEPOSIT];
-    return kind;
-}
-
 /* --- one suit's rows -------------------------------------------------------------------------- */
 
 /* Returns the step's form without the fields whose values are `given`, which it takes over. */
@@ -274,12 +262,8 @@ static enum gz_err add_row_for_entries(const struct suit_at_step *x, json_t *row
     const struct properties   known = case_property_rows(x->loan->history);
     json_t                   *things = json_array();
     TRY(json_put(row, "things", things));
-    POOL_EACH(thing, known) {
-        const char *key = thing->freeze.end == FREEZE_ABSENT ? thing->key : thing->freeze.key;
-        const char *name = loan_history_asset_name(x->loan->history, key);
-        if (!property_is_gone(thing))
-            TRY(json_append(things, json_string(name[0] != 0 ? name : key)));
-    }
+    POOL_EACH(thing, known)
+        if (!property_is_gone(thing)) TRY(json_append(things, json_string(thing->name)));
     return add_row(x, json_incref(row), rows);
 }
 
@@ -300,9 +284,8 @@ static enum gz_err add_rows_of_defendants(const struct suit_at_step *x, json_t *
 static json_t *members_of_freeze_row(const struct suit_at_step *x, const struct deadline *freeze)
 {
     const bool has_end = !earliest_deadlines_is_end_assumed(freeze) && freeze->latest.year != 0;
-    json_t    *given =
-        JSON_OBJECT_OF(PUT("thing", freeze->asset),
-                       PUT_IF_ANY("kind", kind_of_frozen_thing(x->loan->history, freeze->asset)));
+    const struct property_freeze *own = case_property_freeze(x->loan->history, freeze->asset);
+    json_t                       *given = JSON_OBJECT_OF(PUT("pick", own == NULL ? "" : own->id));
     return JSON_OBJECT_OF(
         PUT("thing", freeze->asset_name), PUT_IF_ANY("act", form_of_row(x, given)),
         PUT("note", has_end ? json_sprintf("保全至 %s", iso_date_text_of(freeze->latest).text)

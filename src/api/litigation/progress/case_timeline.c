@@ -10,7 +10,6 @@
 #include "app/litigation/history/acts/manual_event_forms.h"
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/course/confirmed_balance.h"
-#include "app/litigation/history/course/enforcement_measure.h"
 #include "app/litigation/history/course/entry_parser.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
@@ -19,6 +18,7 @@
 #include "app/litigation/history/settle/booked_payments.h"
 #include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/history/settle/suit_totals.h"
+#include "app/litigation/history/state/case_property.h"
 #include "app/litigation/judged/decision_dates.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
@@ -152,6 +152,32 @@ static bool is_listed(const char *list, const char *word)
     return spaced_list_contains_word(bytes_str(list), bytes_str(word));
 }
 
+static const struct property_entry *find_property_entry(const struct loan_history *h,
+                                                        const struct manual_entry *entry)
+{
+    POOL_EACH(e, case_property_list(h)->entries)
+        if (strcmp(e->record, entry->record) == 0) return e;
+    return NULL;
+}
+
+/* Returns a field's text as a new string, or NULL. A thing has the name by which the list shows it,
+ * unless the entry is about that very name. */
+static json_t *show_value(const struct loan_history *h, const struct manual_entry *entry,
+                          const struct manual_entry_field *field)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const struct property_entry     *e = find_property_entry(h, entry);
+    const struct property *row = e == NULL ? NULL : property_by_id(case_property_list(h), e->thing);
+    if (row != NULL && strcmp(field->key, "thing") == 0 && e->act > PROPERTY_RELEASED &&
+        e->act < PROPERTY_JOINED)
+        return json_string(row->name);
+    if (e != NULL && e->fen > 0 && strcmp(field->key, "value") == 0)
+        return money_add_grouped(money_of_fen(e->fen), &text) == GZ_OK
+                   ? json_of_bytes(buf_bytes(&text))
+                   : NULL;
+    return manual_entry_value_text(h, entry->field_values, field);
+}
+
 /* The row's line leaves out what the page shows elsewhere, and the labels that a value implies. */
 static enum gz_err summarise_entry(const struct loan_history *h, const struct manual_entry *entry,
                                    struct buf *out)
@@ -163,11 +189,10 @@ static enum gz_err summarise_entry(const struct loan_history *h, const struct ma
     for (struct manual_form_field_spec at; manual_entry_form_next_field(&rest, &at);) {
         const char *key = at.definition->key;
         if (is_listed("on code suit court parties notes things kind served_by", key)) continue;
-        DEFER(json_unref) json_t *value =
-            manual_entry_value_text(h, entry->field_values, at.definition);
+        DEFER(json_unref) json_t *value = show_value(h, entry, at.definition);
         if (value == NULL) continue;
         const bool is_plain =
-            is_listed("case_no party thing measure how result way fee_kind outcome", key);
+            is_listed("case_no party thing measure how result way fee_kind outcome rank", key);
         TRY(buf_add_all(out, out->n == 0 ? "" : "，", is_plain ? "" : at.label, is_plain ? "" : " ",
                         json_string_value(value)));
     }
@@ -227,9 +252,8 @@ static bool is_implied_by_numbering(const struct timeline *t, const struct manua
 /* The title of a freeze's form lists all that the form is for. Its row says which it was. */
 static const char *name_freeze(const struct loan_history *h, const struct manual_entry *entry)
 {
-    DEFER(pool_fini) struct memory_pool texts = {0};
-    const struct loan_event             freeze = manual_entry_to_event(entry->field_values, &texts);
-    return enforcement_measure_name_freeze_of_asset(h, &freeze);
+    const struct property_entry *e = find_property_entry(h, entry);
+    return e == NULL ? entry->form->title : property_freeze_word(e->kind, e->name);
 }
 
 static void add_entry_row(struct timeline *t, const struct manual_entry *entry)

@@ -3,7 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/litigation/progress/case_property_view.h"
 #include "api/litigation/progress/fee_form.h"
+#include "api/litigation/progress/property_form_view.h"
 #include "api/ui_action_button.h"
 #include "app/litigation/deadline/needless_freezes.h"
 #include "app/litigation/lists/motions_that_meet_deadlines.h"
@@ -88,14 +90,6 @@ static json_t *suit_choices_for_event(const struct deadline_action_context *o, c
     return list;
 }
 
-static json_t *frozen_asset_names(const struct loan_deadlines *loan)
-{
-    json_t *list = json_array();
-    POOL_EACH(row, loan->rows)
-        if (row->code == LAST_DAY_RENEW) json_array_append_new(list, json_string(row->asset_name));
-    return list;
-}
-
 static json_t *choice_labels_json(const struct manual_entry_field *m)
 {
     json_t *list = json_array();
@@ -110,8 +104,6 @@ static json_t *form_field_choices(const struct deadline_action_context *o, const
 {
     const struct manual_entry_field *m = field->definition;
     if (strcmp(m->key, "suit") == 0) return suit_choices_for_event(o, event);
-    if (m->type == ENTERED_ASSET && strcmp(event, "released") == 0)
-        return frozen_asset_names(o->loan);
     if (m->type == ENTERED_CHOICE) return choice_labels_json(m);
     if (m->is_list || (m->type != ENTERED_PARTY && m->type != ENTERED_LOAN_NOTE)) return NULL;
     json_t *list = list_party_note_or_asset_names(o->loan->history, m->type);
@@ -137,6 +129,10 @@ static const char *form_field_hint(const char *event, const struct manual_form_f
         return "通常留空。系统提示与文书不符时再填写。";
     if (strcmp(field->definition->key, "rest") == 0)
         return "未选择时，少于预计金额的继续列入待退费。";
+    if (strcmp(field->definition->key, "value") == 0) return NULL;
+    if (strcmp(field->definition->key, "rank") == 0) return "未选择时为首封。";
+    if (field->definition->type == ENTERED_PARTY && strcmp(event, "measure") == 0)
+        return "针对财产的，请选择其所有人；针对人的，未选择时默认为借款人。";
     if (field->definition->type == ENTERED_MONEY)
         return "仅在多付时填写，列入待退费。正常缴费请留空。";
     if (field->definition->type == ENTERED_HOUR) return "如 09:00。";
@@ -241,6 +237,9 @@ static json_t *button_to_enter_event_json(const struct deadline_action_context *
                                   event_form_field_json(o, form->event, &at, choices, old)) == 0;
         if (is_asked && choices != NULL && json_array_size(choices) == 0) return NULL;
     }
+    if (!property_form_adapt(
+            o, (struct event_form_draft){form->event, initial_values, corrected, fields, with}))
+        return NULL;
     const size_t            source_index = json_array_size(fields) + 1;
     const char             *source_hint = strcmp(form->event, "hearing") == 0
                                               ? "可以注明信息来源，也可以留空。"
@@ -431,13 +430,20 @@ json_t *actions_to_meet_or_extend_deadline(const struct deadline_action_context 
 {
     const struct options_for_meeting_deadline *remedies = &remedies_by_deadline[row->code];
     if (remedies->events == NULL) return json_array();
-    DEFER(json_unref) json_t *known = deadline_identifying_fields_json(row);
+    DEFER(json_unref) json_t     *known = deadline_identifying_fields_json(row);
+    const struct property_freeze *freeze = case_property_freeze(o->loan->history, row->asset);
+    if (freeze != NULL && (row->code == LAST_DAY_RENEW || row->code == LAST_DAY_SUE)) {
+        json_object_del(known, "thing");
+        json_member_set(known, "pick", bytes_str(freeze->id));
+    }
     if (needless_freezes_include(row))
         return buttons_to_enter_named_events_json(o, "released", known);
     if (row->is_paid) return actions_to_enter_court_fee_receipt(o, row, known);
     if (remedies->is_party_bank) json_object_set_new(known, "party", json_string(EVENT_BANK));
-    json_t *actions =
-        buttons_to_enter_named_events_json(o, event_names_allowed_for_deadline(o, row), known);
+    json_t *actions = case_property_view_deadline_actions(o, row);
+    if (actions == NULL)
+        actions =
+            buttons_to_enter_named_events_json(o, event_names_allowed_for_deadline(o, row), known);
     if (is_serving_defendants_no_longer_needed(o, row)) json_array_remove(actions, 0);
     /* Under a general (not joint) guarantee, the bank keeps its claim on the guarantor only by
      * suing the borrower in time. A letter to the guarantor is not enough, so none is offered. */
@@ -494,6 +500,7 @@ json_t *actions_on_manually_entered_event_json(const struct deadline_action_cont
     DEFER(json_unref) json_t *known = json_pack("{s:s}", "suit", entry->suit);
     if (event_kind_may_be_entered_by_hand(entry->kind))
         json_array_append_new(actions, button_to_enter_event_json(o, entry->form, known, entry));
+    json_array_append_new(actions, property_form_correction(o, entry));
     add_button_for_manually_entered_event(undo, entry, actions);
     return actions;
 }

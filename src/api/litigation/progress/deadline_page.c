@@ -140,13 +140,13 @@ static enum gz_err run_deadline_action(void *ctx, struct page_call *call, bool o
         manual_entry_form_of_event(json_member_str(call->body, "event"));
     if (step->run == enter_manual_loan_event && form != NULL)
         audit_note_set_item_description(form->title);
-    const struct manual_entry *repeated = NULL;
+    const char *repeated = NULL;
     if (step->run == enter_manual_loan_event && only_if_new)
         TRY(repeated_entry_find(&x, &repeated));
     if (repeated != NULL)
-        return json_assign_or_fail_if_null(
-            answer, json_pack("{s:s, s:s, s:b}", "says", "此前已登记，未重复记录。", "record",
-                              repeated->record, "is_repeated", true));
+        return json_assign_or_fail_if_null(answer, json_pack("{s:s, s:s, s:b}", "says",
+                                                             "此前已登记，未重复记录。", "record",
+                                                             repeated, "is_repeated", true));
     TRY(step->run(&x));
     c.l->on_new_records(c.l->ctx);
     const struct manual_entry *about =

@@ -1,5 +1,6 @@
 #include "api/litigation/progress/discrepancy_question_to_staff.h"
 
+#include "api/litigation/progress/case_property_view.h"
 #include "api/litigation/progress/deadline_actions.h"
 #include "api/ui_action_button.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
@@ -42,6 +43,8 @@ static const struct discrepancy_question_wording {
           .says = "该差额不再计入欠款，也不计入收回，案件显示已结清。可在“案件动态”中撤销。",
           .fields = reason_fields}},
     [CHECK_MONEY_EXPECTED] = {"款项待到账", .advice = MONEY_EXPECTED_ADVICE},
+    [CHECK_SALE_OPEN] = {"拍卖结果或成交裁定待登记", .advice = SALE_OPEN_ADVICE},
+    [CHECK_OLD_PROPERTY] = {"升级前的财产登记待核对", "登记无误的，由复核人确认。", VERIFY_ACT},
     [CHECK_AGREEMENT] = {"执行和解待处理", .advice = ""},
     [CHECK_SUM_STOPPED] = {"欠款待核定", .advice = STOP_ADVICE},
     [CHECK_REMAINDER] = {"判决是否留有未到期本金", .advice = REMAINDER_ADVICE},
@@ -108,6 +111,7 @@ json_t *actions_to_resolve_discrepancy_json(const struct deadline_action_context
                                             const struct discrepancy_to_verify   *check)
 {
     if (check->kind == CHECK_CLAIM_PAID) return buttons_to_withdraw(o, check->suit);
+    if (check->kind == CHECK_SALE_OPEN) return case_property_view_sale_actions(o, check->record);
     const bool                 is_awaited = check->kind == CHECK_MONEY_AWAITED;
     const struct manual_entry *entry =
         is_awaited ? NULL : loan_deadlines_find_manual_entry(o->loan, check->record);

@@ -1,5 +1,6 @@
 api_sources += files(
   'case_loans_view.c',
+  'property_form_view.c',
   'case_property_view.c',
   'case_summary_view.c',
   'case_timeline.c',

@@ -29,7 +29,8 @@ static const struct property_entry *find_entry(const struct loan_history *h,
 static size_t place_of(const json_t *fields, const char *key)
 {
     size_t at = 0;
-    while (at < json_array_size(fields) && strcmp(text_of(json_array_get(fields, at), "key"), key) != 0)
+    while (at < json_array_size(fields) &&
+           strcmp(text_of(json_array_get(fields, at), "key"), key) != 0)
         at++;
     return at;
 }
@@ -64,17 +65,19 @@ static bool add_pick_field(const struct deadline_action_context *o, struct event
                            unsigned kinds, const char *key)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    const struct property_picks picks = property_picks_list(o->loan->history, kinds, o->loan->today, &pool);
-    DEFER(json_unref) json_t   *labels = property_picks_labels(picks);
-    const bool                  is_release = kinds == PICK_FREEZES, is_new = form.corrected == NULL;
-    const bool                  needs_one = kinds != PICK_THINGS && !is_release;
+    const struct property_picks         picks =
+        property_picks_list(o->loan->history, kinds, o->loan->today, &pool);
+    DEFER(json_unref) json_t *labels = property_picks_labels(picks);
+    const bool                is_release = kinds == PICK_FREEZES, is_new = form.corrected == NULL;
+    const bool                needs_one = kinds != PICK_THINGS && !is_release;
     if (needs_one && picks.n == 0) amend_field(form.fields, key, "optional", json_false());
     if (picks.n == 0) return !is_release || !is_new;
     if (kinds & PICK_THINGS) json_array_append_new(labels, json_string(PICK_NEW_LABEL));
     json_array_insert_new(
         form.fields, place_of(form.fields, key),
         form_field_to_json(&(struct form_field){
-            "pick", PICK_LABEL, TYPED_CHOICE, .is_optional = !is_release || !is_new, .options = labels,
+            "pick", PICK_LABEL, TYPED_CHOICE, .is_optional = !is_release || !is_new,
+            .options = labels,
             .initial_value = is_release && is_new && picks.n == 1 ? picks.all->label : NULL,
             .hint = !is_new      ? "原记录对应错了的，请在此重新选择。"
                     : is_release ? NULL
@@ -100,7 +103,8 @@ static void tie_to_measure(struct event_form_draft form, const char *key, const 
 {
     const char *given = text_of(form.known, "measure");
     if (given[0] == 0)
-        amend_field(form.fields, key, "when", json_pack("{s:s, s:[s]}", "key", "measure", "is", measure));
+        amend_field(form.fields, key, "when",
+                    json_pack("{s:s, s:[s]}", "key", "measure", "is", measure));
     else if (strcmp(given, measure) != 0) drop_field(form.fields, key);
 }
 
@@ -149,12 +153,14 @@ static void ask(struct form *form, const struct manual_entry *old, struct form_f
 }
 #define ASK(form, old, ...) ask(form, old, (struct form_field){__VA_ARGS__})
 
-static json_t *make_action(struct form *form, const struct manual_entry_form *kind, const char *pick,
-                           const struct manual_entry *old, struct ui_action_button button)
+static json_t *make_action(struct form *form, const struct manual_entry_form *kind,
+                           const char *pick, const struct manual_entry *old,
+                           struct ui_action_button button)
 {
     ASK(form, NULL, "proof", "证明材料", TYPED_FILE, .is_optional = true);
     if (old != NULL) ASK(form, NULL, "reason", "理由", .type = TYPED_TEXT);
-    if (old != NULL) button = (struct ui_action_button){.name = "更正", .says = "原记录不变，另行登记一条。"};
+    if (old != NULL)
+        button = (struct ui_action_button){.name = "更正", .says = "原记录不变，另行登记一条。"};
     button.key = kind->event;
     button.event = "property";
     button.extra_body_fields =
@@ -170,9 +176,9 @@ static struct date find_day_of_auction(const struct loan_history *h, const struc
 {
     struct date day = {0};
     PROPERTY_EACH(m, case_property_list(h), measures, row)
-        if (property_measure_is_open_listing(m) && m->kind == MEASURE_AUCTION &&
-            !date_is_before(today, m->until))
-            day = date_later(day, m->until);
+    if (property_measure_is_open_listing(m) && m->kind == MEASURE_AUCTION &&
+        !date_is_before(today, m->until))
+        day = date_later(day, m->until);
     return day;
 }
 
@@ -183,17 +189,18 @@ json_t *property_form_result_action(const struct deadline_action_context *o, con
     DEFER(form_fini) struct form                     form = {0};
     const struct loan_history                       *h = o->loan->history;
     const struct property *row = old == NULL ? property_by_id(case_property_list(h), pick) : NULL;
-    const struct iso_date_text day =
-        iso_date_text_of(row == NULL ? (struct date){0} : find_day_of_auction(h, row, o->loan->today));
+    const struct iso_date_text day = iso_date_text_of(
+        row == NULL ? (struct date){0} : find_day_of_auction(h, row, o->loan->today));
     ASK(&form, old, "outcome", "结果", TYPED_CHOICE,
         .choices = FORM_CHOICES({AUCTION_SOLD_WORD, NULL}, {"流拍", NULL}),
         .initial_value = row == NULL ? AUCTION_SOLD_WORD : NULL);
     ASK(&form, old, "on", "结束日", TYPED_DAY, .initial_value = day.text[0] == 0 ? NULL : day.text);
     ASK(&form, old, "value", "成交价（元）", TYPED_MONEY, .is_optional = true, .when = &if_sold);
-    return make_action(&form, &property_forms[PROPERTY_FORM_OUTCOME], pick, old,
-                       (struct ui_action_button){.name = "登记拍卖结果",
-                                                 .says = "成交后买受人仍可能不付款，查封、冻结照常提醒，"
-                                                         "直至登记成交裁定。"});
+    return make_action(
+        &form, &property_forms[PROPERTY_FORM_OUTCOME], pick, old,
+        (struct ui_action_button){.name = "登记拍卖结果",
+                                  .says = "成交后买受人仍可能不付款，查封、冻结照常提醒，"
+                                          "直至登记成交裁定。"});
 }
 
 json_t *property_form_ruling_action(const struct deadline_action_context *o, const char *pick,
@@ -203,22 +210,27 @@ json_t *property_form_ruling_action(const struct deadline_action_context *o, con
     const struct loan_history     *h = o->loan->history;
     const struct property_list    *list = case_property_list(h);
     const struct property_entry   *was = find_entry(h, old);
-    const struct property_measure *m = property_measure_by_id(list, was != NULL ? was->measure : pick);
-    const struct property *row = m != NULL ? property_by_row(list, m->row) : property_by_id(list, pick);
-    const bool             is_in_kind = m != NULL && m->kind == MEASURE_IN_KIND;
-    const bool             is_confirmation = m != NULL && m->is_stored && row != NULL && property_is_gone(row);
+    const struct property_measure *m =
+        property_measure_by_id(list, was != NULL ? was->measure : pick);
+    const struct property *row =
+        m != NULL ? property_by_row(list, m->row) : property_by_id(list, pick);
+    const bool is_in_kind = m != NULL && m->kind == MEASURE_IN_KIND;
+    const bool is_confirmation = m != NULL && m->is_stored && row != NULL && property_is_gone(row);
     ASK(&form, old, "on", "裁定生效日", TYPED_DAY, .hint = "裁定送达买受人或承受人之日。",
         .initial_value = is_in_kind ? iso_date_text_of(m->on).text : NULL);
     ASK(&form, old, "extent", EXTENT_LABEL, TYPED_CHOICE,
         .choices = FORM_CHOICES({EXTENT_WHOLE, NULL}, {EXTENT_PART, NULL}),
         .initial_value = is_confirmation ? EXTENT_WHOLE : NULL);
-    if (row != NULL) property_naming_declare_ends(&form, h, row, old == NULL ? "" : old->record, NULL);
+    if (row != NULL)
+        property_naming_declare_ends(&form, h, row, old == NULL ? "" : old->record, NULL);
     return make_action(
         &form, &property_forms[PROPERTY_FORM_RULING], pick, old,
         is_confirmation
             ? (struct ui_action_button){.name = "确认已全部处置",
-                                        .says = "此前登记的回款不变。只处置了一部分的，请选择部分。"}
-            : (struct ui_action_button){.name = "登记成交裁定", .says = "该次成交的款项，利息计至裁定生效日。"});
+                                        .says =
+                                            "此前登记的回款不变。只处置了一部分的，请选择部分。"}
+            : (struct ui_action_button){.name = "登记成交裁定",
+                                        .says = "该次成交的款项，利息计至裁定生效日。"});
 }
 
 json_t *property_form_promotion_action(const char *pick, const struct manual_entry *old)

@@ -5,9 +5,13 @@
 
 #include "api/ui_action_button.h"
 #include "app/form/input_form.h"
+#include "app/litigation/deadline/property_pick.h"
 #include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/build/shared_case_money.h"
+#include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/import/import_comparison.h"
+#include "app/litigation/judged/payment_source.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -24,7 +28,7 @@ struct entered_payment {
     const char                  *record;
     const struct judgment_entry *transfer;
     const struct voucher_record *repayment;
-    struct date                  on, seized_on;
+    struct date                  on;
     int64_t                      fen, parts[PARTS];
 };
 struct entered_payments {
@@ -63,8 +67,7 @@ static enum gz_err list_entered_payments(const struct loan_deadlines *loan, cons
 {
     const struct suit_in_history *suit = loan_history_suit_by_reference(loan->history, reference);
     POOL_EACH(e, suit->entries) {
-        const struct entered_payment p = {e->record, e, .on = e->on, .seized_on = e->seized_on,
-                                          .fen = e->amount};
+        const struct entered_payment p = {e->record, e, .on = e->on, .fen = e->amount};
         if (judgment_entry_is_in_force(e, ENTRY_IS_MONEY_RECEIVED) &&
             account_role_allows(who, ACT_SUIT_ENTER))
             POOL_APPEND(&out->pool, *out, &p);
@@ -94,7 +97,7 @@ static const char *version_of(const struct entered_payment *p, char out[VERSION_
 /* --- the forms -------------------------------------------------------------------------------- */
 
 struct correction {
-    struct judgment_entry now; /* its day, its sum and the day of its seizure */
+    struct judgment_entry now; /* its day and its sum */
     const char           *reason;
 };
 
@@ -103,7 +106,7 @@ static enum gz_err keep_answer(struct form_value *v)
     struct correction *c = v->form->ctx;
     if (v->field->type == TYPED_TEXT) c->reason = json_string_value(v->json);
     else if (v->field->type == TYPED_MONEY) c->now.amount = v->number;
-    else *(v->field->is_optional ? &c->now.seized_on : &c->now.on) = date_of_days(v->number);
+    else c->now.on = date_of_days(v->number);
     return GZ_OK;
 }
 
@@ -116,14 +119,50 @@ static void ask_for_reason(struct form *form)
     ASK(form, NULL, "reason", "理由", TYPED_TEXT, .max = REASON_MAX);
 }
 
-static void define_correction(struct form *form, const struct entered_payment *p)
+static void ask_optional(struct form *form, struct form_field field, const char *known)
+{
+    field.is_optional = true;
+    form_declare_and_read_field(form, &field, known[0] == 0 ? NULL : known);
+}
+
+/* A transfer's correction offers every field that its entry had. */
+static void define_transfer_fields(struct form *form, const struct loan_deadlines *loan,
+                                   const char *reference, const struct judgment_entry *e)
+{
+    const struct loan_history *h = loan->history;
+    DEFER(json_unref) json_t  *payers = receipt_entry_list_defendants(h, reference);
+    const char                *payer = payment_source_names_payer(h, e) ? "" : e->party_name;
+    bool                       is_listed = payer[0] == 0;
+    JSON_EACH(one, payers) is_listed |= strcmp(json_string_value(one), payer) == 0;
+    if (!is_listed) json_array_append_new(payers, json_string(payer));
+    if (strcmp(e->payment_channel, COSTS_FROM_PAYER) != 0)
+        payment_source_declare_fields(
+            form, (struct payment_source_form){
+                      h, loan->today,
+                      strcmp(e->payment_channel, PAID_IN_KIND) == 0 ? PICK_IN_KIND : PICK_SOURCES,
+                      .old = e});
+    ask_optional(form,
+                 (struct form_field){"party", "被执行人", TYPED_CHOICE, .options = payers,
+                                     .hint = "款项来源的财产已登记所有人的，不必选择。"},
+                 payer);
+    if (shared_case_of_suit(h, reference) != NULL)
+        ask_optional(
+            form,
+            (struct form_field){"division", "抵充的贷款", TYPED_CHOICE,
+                                .choices =
+                                    FORM_CHOICES({MONEY_FOR_CASE, NULL}, {MONEY_FOR_LOAN, NULL})},
+            strcmp(e->entered.reason, MONEY_FOR_LOAN) == 0 ? MONEY_FOR_LOAN : MONEY_FOR_CASE);
+    ask_optional(form, (struct form_field){"voucher_no", "核心交易流水号", TYPED_TEXT, .max = 40},
+                 e->voucher_no);
+}
+
+static void define_correction(struct form *form, const struct loan_deadlines *loan,
+                              const char *reference, const struct entered_payment *p)
 {
     char sum[MONEY_TEXT_SIZE];
     ASK(form, iso_date_text_of(p->on).text, "on", "到账日", .type = TYPED_DAY);
     ASK(form, money_encode(money_of_fen(p->fen), sum), "amount", "金额", .type = TYPED_MONEY);
-    if (date_is_known(p->seized_on))
-        ASK(form, iso_date_text_of(p->seized_on).text, "seized_on", "划拨或成交裁定日", TYPED_DAY,
-            .is_optional = true);
+    if (p->transfer != NULL) define_transfer_fields(form, loan, reference, p->transfer);
     ask_for_reason(form);
     if (p->transfer != NULL && p->transfer->has_scan)
         form_declare_and_read_field(form,
@@ -142,7 +181,8 @@ static json_t *action_json(const struct entered_payment *p, const struct form *f
     return ui_action_button_json(&act);
 }
 
-static json_t *actions_on_payment_json(const struct entered_payment *p)
+static json_t *actions_on_payment_json(const struct loan_deadlines *loan, const char *reference,
+                                       const struct entered_payment *p)
 {
     static const struct ui_action_button correct = {
         "correct_receipt", .name = "更正",
@@ -150,8 +190,12 @@ static json_t *actions_on_payment_json(const struct entered_payment *p)
     static const struct ui_action_button take_back = {"take_back_receipt", .name = "撤销",
                                                       .says = "原记录保留，不再计入。"};
     DEFER(form_fini) struct form         correction = {0}, reason = {0};
-    define_correction(&correction, p);
-    if (p->transfer != NULL) return json_pack("[o]", action_json(p, &correction, correct));
+    define_correction(&correction, loan, reference, p);
+    if (p->transfer != NULL)
+        return json_pack("[o]", action_json(p, &correction,
+                                            (struct ui_action_button){
+                                                correct.key, .name = correct.name,
+                                                .says = "原记录保留，欠款按更正后的内容计算。"}));
     ask_for_reason(&reason);
     if (p->repayment == NULL) return json_pack("[o]", action_json(p, &reason, take_back));
     return json_pack("[o, o]", action_json(p, &correction, correct),
@@ -165,7 +209,8 @@ json_t *receipt_correction_actions_json(const struct loan_deadlines *loan, const
     DEFER(json_unref) json_t                            *actions = json_object();
     if (list_entered_payments(loan, reference, who, &list) != GZ_OK) return NULL;
     POOL_EACH(p, list)
-        if (json_put(actions, p->record, actions_on_payment_json(p)) != GZ_OK) return NULL;
+        if (json_put(actions, p->record, actions_on_payment_json(loan, reference, p)) != GZ_OK)
+            return NULL;
     return json_incref(actions);
 }
 
@@ -243,20 +288,50 @@ static enum gz_err correct_repayment(const struct receipt_entry_context *c,
     return store_changed_fields(x, old, &now, typed->reason);
 }
 
-static struct receipt receipt_after_correction(const struct receipt_entry_context *c,
-                                               const struct entered_payment       *old,
-                                               const struct judgment_entry        *now)
+/* Returns the members of a transfer's entry as the correction leaves them. A field that the request
+ * lacks keeps its value, and so does a source that is left unchosen. */
+static json_t *members_after_correction(const struct form *form, const struct judgment_entry *old)
 {
-    const struct judgment_entry *transfer = old->transfer;
-    const bool                   is_by_court =
-        transfer != NULL && strcmp(transfer->payment_channel, MONEY_FROM_COURT) == 0;
-    return (struct receipt){
-        {.day = now->on, .amount_fen = now->amount},
-        bytes_str(is_by_court ? RECEIPT_BY_COURT : ""),
-        transfer != NULL ? bytes_str(transfer->voucher_no)
-                         : loan_field_value(&c->loan->facts, old->repayment, "transaction_no"),
-        bytes_str(old->record),
-        old->fen};
+    static const char *const renamed[][2] = {{"on", "day"},
+                                             {"party", "party.name"},
+                                             {"voucher_no", "voucher_no"},
+                                             {"seized_on", "seized_on"},
+                                             {"one_limit", "one_limit"}};
+    json_t                  *members = json_copy(form->values);
+    json_object_del(members, "reason");
+    JSON_EACH(field, form->fields) {
+        const char   *key = json_member_str(field, "key");
+        const json_t *answers = json_object_get(form->body, key) != NULL ? form->values : field;
+        const char   *text = json_member_str(answers, answers == field ? "known" : key);
+        for (size_t i = 0; i < COUNT_OF(renamed); i++)
+            if (strcmp(key, renamed[i][0]) == 0)
+                json_object_set_new(members, renamed[i][1],
+                                    json_string(strcmp(text, ONE_LIMIT_NO) == 0 ? "" : text));
+        if (strcmp(key, "division") == 0 && text[0] != 0 &&
+            (strcmp(text, MONEY_FOR_LOAN) == 0) !=
+                (strcmp(old->entered.reason, MONEY_FOR_LOAN) == 0))
+            json_object_set_new(members, "reason", json_string(text));
+    }
+    return members;
+}
+
+static enum gz_err correct_transfer(const struct receipt_entry_context *c,
+                                    struct judgment_entry_request      *x,
+                                    const struct entered_payment *old, const struct form *form)
+{
+    const struct correction    *typed = form->ctx;
+    DEFER(json_unref) json_t   *members = members_after_correction(form, old->transfer);
+    const struct judgment_entry now = judgment_entry_decode(members, NULL);
+    const bool is_by_court = strcmp(old->transfer->payment_channel, MONEY_FROM_COURT) == 0;
+    const struct receipt r = {{.day = now.on, .amount_fen = now.amount},
+                              bytes_str(is_by_court ? RECEIPT_BY_COURT : ""),
+                              bytes_str(now.voucher_no),
+                              bytes_str(old->record),
+                              old->fen};
+    if (now.amount != old->fen || strcmp(now.voucher_no, old->transfer->voucher_no) != 0)
+        TRY(receipt_entry_check_number(c, &r, x->why));
+    TRY(correct_received_enforcement_money(x, old->transfer, members, typed->reason));
+    return receipt_entry_add_warning(c, &r, x->why);
 }
 
 enum gz_err receipt_correction_correct(const struct receipt_entry_context *c,
@@ -268,17 +343,19 @@ enum gz_err receipt_correction_correct(const struct receipt_entry_context *c,
     TRY(find_named_payment(c, x, &old));
     if (old.transfer == NULL && old.repayment == NULL)
         return refuse(x->why, GZ_CONFLICT, "该笔费用不能更正：请撤销后重新登记");
-    define_correction(&form, &old);
+    define_correction(&form, c->loan, c->reference, &old);
     TRY(form_finish_and_report_errors(&form, x->why));
-    if (typed.now.amount == old.fen && date_to_days(typed.now.on) == date_to_days(old.on) &&
-        days_since_1970_or_zero(typed.now.seized_on) == days_since_1970_or_zero(old.seized_on))
+    if (old.transfer != NULL) return correct_transfer(c, x, &old, &form);
+    if (typed.now.amount == old.fen && date_is_same(typed.now.on, old.on))
         return refuse(x->why, GZ_CONFLICT, "与当前内容相同，无需更正");
-    const struct receipt r = receipt_after_correction(c, &old, &typed.now);
+    const struct receipt r = {
+        {.day = typed.now.on, .amount_fen = typed.now.amount},
+        .voucher_no = loan_field_value(&c->loan->facts, old.repayment, "transaction_no"),
+        bytes_str(old.record),
+        old.fen};
     if (typed.now.amount != old.fen) TRY(receipt_entry_check_number(c, &r, x->why));
-    if (old.repayment != NULL) TRY(receipt_entry_check_repayment(c, &r, x->why));
-    TRY(old.transfer != NULL
-            ? correct_received_enforcement_money(x, old.transfer, &typed.now, typed.reason)
-            : correct_repayment(c, x, &old, &typed));
+    TRY(receipt_entry_check_repayment(c, &r, x->why));
+    TRY(correct_repayment(c, x, &old, &typed));
     return receipt_entry_add_warning(c, &r, x->why);
 }
 

@@ -6,10 +6,13 @@
 #include "api/litigation/record_edit_actions.h"
 #include "api/ui_action_button.h"
 #include "app/form/input_form.h"
+#include "app/litigation/deadline/property_pick.h"
+#include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
+#include "app/litigation/judged/payment_source.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/party_named_in_record.h"
 #include "app/record/intake_closed.h"
@@ -29,11 +32,11 @@ static const struct loan_event *find_filing(const struct receipt_entry_context *
     return suit_last_event_of_kinds(c->loan->history, c->reference, ON(FILED));
 }
 
-static json_t *list_defendants(const struct receipt_entry_context *c)
+json_t *receipt_entry_list_defendants(const struct loan_history *h, const char *reference)
 {
     json_t *names = json_array();
-    POOL_EACH(party, c->loan->history->parties)
-        if (suit_has_current_defendant(c->loan->history, c->reference, party->key))
+    POOL_EACH(party, h->parties)
+        if (suit_has_current_defendant(h, reference, party->key))
             json_array_append_new(names, json_string(party->label));
     return names;
 }
@@ -66,8 +69,10 @@ static void define_form(struct form *form, const struct receipt_entry_context *c
     static const struct form_field_display_condition by_court = {"payer", {RECEIPT_BY_COURT}};
     static const struct form_choice ways[] = {{"还款", NULL}, {COSTS_FROM_PAYER, NULL}, {0}};
     static const struct form_choice sameness[] = {{"同一笔", NULL}, {OTHER_MONEY, NULL}, {0}};
-    DEFER(json_unref) json_t       *defendants = list_defendants(c), *notes = list_sued_notes(c);
-    DEFER(json_unref) json_t       *payers = json_copy(defendants);
+    DEFER(json_unref) json_t       *defendants =
+                                 receipt_entry_list_defendants(c->loan->history, c->reference),
+                             *notes = list_sued_notes(c);
+    DEFER(json_unref) json_t *payers = json_copy(defendants);
     if (c->takes_transfers) json_array_insert_new(payers, 0, json_string(RECEIPT_BY_COURT));
     ASK(form, "on", "到账日", .type = TYPED_DAY);
     ASK(form, "amount", "金额", .type = TYPED_MONEY);
@@ -80,12 +85,13 @@ static void define_form(struct form *form, const struct receipt_entry_context *c
             .is_optional = c->takes_transfers || takes_repaid_fee(c), .options = notes,
             .hint = c->takes_transfers ? "被告还款的，须按核心系统的入账选择。法院划转的不必选择。"
                                        : NULL);
+    if (c->takes_transfers)
+        payment_source_declare_fields(
+            form, (struct payment_source_form){c->loan->history, c->loan->today, PICK_SOURCES,
+                                               .when = &by_court});
     if (c->takes_transfers && json_array_size(defendants) > 1)
         ASK(form, "party", "被执行人", TYPED_CHOICE, .is_optional = true, .options = defendants,
-            .when = &by_court);
-    if (c->takes_transfers)
-        ASK(form, "seized_on", "划拨或成交裁定日", TYPED_DAY, .is_optional = true,
-            .when = &by_court, .hint = "该笔款项的利息计至该日。");
+            .when = &by_court, .hint = "款项来源的财产已登记所有人的，不必选择。");
     if (c->takes_transfers && equal_repayment_may_exist(c))
         ASK(form, "equal_repayment", "与已登记的等额还款", TYPED_CHOICE, .is_optional = true,
             .choices = sameness, .when = &by_court, .hint = "没有等额还款的，不必选择。");
@@ -300,11 +306,27 @@ static const struct judged_balance *find_balance_since(const struct suit_in_hist
     return NULL;
 }
 
+/* What one loan cannot take goes to the case's others. */
+static struct optional_amount find_debt_of_case(const struct receipt_entry_context *c)
+{
+    const struct shared_case *shared = shared_case_of_suit(c->loan->history, c->reference);
+    struct optional_amount    owed =
+        debt_total_owed_on_day(c->loan->history, c->reference, c->loan->today);
+    if (shared == NULL) return owed;
+    POOL_EACH(loan, shared->loans) {
+        if (strcmp(loan->reference, c->reference) == 0) continue;
+        const struct optional_amount other =
+            debt_total_owed_on_day(loan->alone, loan->reference, c->loan->today);
+        owed.is_known &= other.is_known;
+        owed.sum = money_of_fen(money_fen(owed.sum) + money_fen(other.sum));
+    }
+    return owed;
+}
+
 enum gz_err receipt_entry_add_warning(const struct receipt_entry_context *c,
                                       const struct receipt *r, struct buf *says)
 {
-    const struct optional_amount owed =
-        debt_total_owed_on_day(c->loan->history, c->reference, c->loan->today);
+    const struct optional_amount owed = find_debt_of_case(c);
     const struct judged_balance *balance = find_balance_since(
         loan_history_suit_by_reference(c->loan->history, c->reference), r->paid.day);
     if (balance != NULL && balance->last != NULL && balance->verdict != BALANCE_IS_CONFIRMED)

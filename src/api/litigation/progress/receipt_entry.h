@@ -18,6 +18,9 @@ json_t *receipt_entry_action_json(const struct receipt_entry_context *c, const s
 enum gz_err receipt_entry_enter(const struct receipt_entry_context *c,
                                 struct judgment_entry_request *x, struct buf *says);
 
+/* Returns a new array with the labels of the suit's defendants. */
+json_t *receipt_entry_list_defendants(const struct loan_history *h, const char *reference);
+
 #define RECEIPT_BY_COURT "法院划转" /* the payer of a transfer */
 struct receipt {
     struct new_repayment paid;

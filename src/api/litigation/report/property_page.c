@@ -7,7 +7,7 @@
 #include "api/litigation/suit_list_page.h"
 #include "api/table_export.h"
 #include "app/docket_decoding.h"
-#include "app/litigation/report/property_list.h"
+#include "app/litigation/report/property_report.h"
 #include "app/loan/loan_memo_masking.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
@@ -40,15 +40,14 @@ static enum gz_err add_thing(const struct page_call *call, const struct listed_p
                              struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf masked = {0};
-    struct property                  thing = row->thing;
+    struct shown_property            copy = row->shown;
     const bool is_export = list_row_limit(call, PROPERTY_PAGE_ROWS) != PROPERTY_PAGE_ROWS;
     if (is_export || loan_memos_are_masked_for(&call->who)) {
-        TRY(loan_memo_mask_text(&(struct loan_facts){0}, bytes_str(thing.name), &masked));
+        TRY(loan_memo_mask_text(&(struct loan_facts){0}, bytes_str(copy.thing.name), &masked));
         TRY(buf_add_byte(&masked, 0));
-        thing.name = (const char *)masked.p;
+        copy.thing.name = (const char *)masked.p;
     }
-    DEFER(json_unref) json_t *shown =
-        property_json(&thing, date_in_beijing(call->now), row->is_needless);
+    DEFER(json_unref) json_t *shown = property_json(&copy, date_in_beijing(call->now));
     return shown == NULL ? GZ_MEMORY : json_add_text(shown, out);
 }
 
@@ -70,16 +69,16 @@ static enum gz_err add_row(const struct page_call *call, const struct listed_pro
 
 static enum gz_err get_property(void *ctx, struct page_call *call, json_t **)
 {
-    const struct litigation_pages_context         *p = ctx;
-    DEFER(property_list_fini) struct property_list list = {0};
-    struct buf                                    *body = &call->reply->body;
-    struct property_page                           page;
-    size_t                                         shown_n = 0;
+    const struct litigation_pages_context             *p = ctx;
+    DEFER(property_report_fini) struct property_report list = {0};
+    struct buf                                        *body = &call->reply->body;
+    struct property_page                               page;
+    size_t                                             shown_n = 0;
     TRY(litigation_pages_require_feature_available(p, call));
     TRY(read_page(call, &page));
-    TRY(property_list_read((struct suit_report_query){p->board, p->days, &call->permit,
-                                                      .today = date_in_beijing(call->now)},
-                           page, &list));
+    TRY(property_report_read((struct suit_report_query){p->board, p->days, &call->permit,
+                                                        .today = date_in_beijing(call->now)},
+                             page, &list));
     TRY(buf_addf(body, "{\"page_rows\":%d,\"counts\":{", PROPERTY_PAGE_ROWS));
     for (size_t s = 0; s < PROPERTY_SELECTIONS; s++)
         TRY(buf_addf(body, "%s\"%s\":%zu", s > 0 ? "," : "", selection_codes[s], list.counts[s]));

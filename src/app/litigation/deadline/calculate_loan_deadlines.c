@@ -1,5 +1,6 @@
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 
+#include "app/litigation/deadline/freeze_deadlines.h"
 #include "app/litigation/deadline/needless_freezes.h"
 #include "app/litigation/history/course/court_fee_payments.h"
 #include "app/litigation/history/course/suit_decision.h"
@@ -52,6 +53,7 @@ static enum gz_err describe_deadline_dates(const struct deadline *row, struct bu
     const bool is_bank_deadline = row->who == DEADLINE_OF_BANK && row->code != LAST_DAY_KEEP;
     TRY(append_date_between_texts(is_bank_deadline ? "按" : "至", row->last,
                                   is_bank_deadline ? "办理" : "为止", out));
+    if (freeze_deadlines_is_waiting(row)) return buf_add_str(out, "（轮候中）");
     if (earliest_deadlines_is_end_assumed(row))
         return append_date_between_texts("（到期日不详，随时可能失效，保全最长至", row->latest,
                                          "）", out);
@@ -384,6 +386,7 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
             !party_is_struck_out(history, loan_history_party_by_key(history, rows[i].party)))
             rows[all.n++] = rows[i];
     earliest_deadlines_revise_rows(history, day, &all);
+    freeze_deadlines_revise_rows(history, day, &all);
     needless_freezes_revise_rows(history, day, &all);
     fee_refund_deadlines_add(history, day, &all);
     TRY(enforcement_deadlines_add(history, day, pool, &all));

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/deadline/property_naming.h"
 #include "app/litigation/history/acts/hand_in.h"
 #include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/history/acts/manual_event_forms.h"
@@ -111,25 +112,32 @@ static const char *reason_of_entry(const struct deadline_action_request *x)
     return json_member_str(x->entry, "reason");
 }
 
+json_t *manual_entry_record_fields(const struct loan_history *history, const json_t *entry,
+                                   const char *title)
+{
+    json_t *fields = JSON_OBJECT_OF(PUT("title", title));
+    for (size_t i = 0; i < entered_members_n; i++)
+        json_object_set(fields, entered_members[i].record_field,
+                        json_object_get(entry, entered_members[i].key));
+    for (const char *const *key = (const char *const[]){"event", "about", "reason", NULL};
+         *key != NULL; key++)
+        json_member_set(fields, *key, json_member_bytes(entry, *key));
+    const char *party = json_member_str(entry, "party");
+    if (party[0] != 0)
+        json_object_set_new(fields, "party.name", manual_entry_party_label(history, party));
+    return fields;
+}
+
 /* *out_fields is a new reference, which *out borrows. */
 static enum gz_err make_record_of_action(const struct deadline_action_request *x,
                                          struct deadline_action_to_store      *action,
                                          json_t **out_fields, struct manual_loan_record *out)
 {
-    const char *reason = reason_of_entry(x), *party = json_member_str(x->entry, "party");
     action->event = json_member_str(x->entry, "event");
     action->about = json_member_str(x->entry, "about");
     json_t *fields = *out_fields =
-        JSON_OBJECT_OF(PUT("event", action->event), PUT("title", action->title),
-                       PUT_IF(action->about[0] != 0, "about", action->about),
-                       PUT_IF(reason[0] != 0, "reason", reason));
+        manual_entry_record_fields(x->deadlines->history, x->entry, action->title);
     if (fields == NULL) return GZ_MEMORY;
-    for (size_t i = 0; i < entered_members_n; i++)
-        json_object_set(fields, entered_members[i].record_field,
-                        json_object_get(x->entry, entered_members[i].key));
-    if (party[0] != 0)
-        json_object_set_new(fields, "party.name",
-                            manual_entry_party_label(x->deadlines->history, party));
     json_object_set(fields, "fee_asked", json_object_get(x->entry, "fee_asked"));
     if (action->overruled_court_dates != NULL)
         json_object_set_new(fields, "court_days", json_string(action->overruled_court_dates));
@@ -158,11 +166,14 @@ static enum gz_err record_staff_action_on_deadline(struct deadline_action_reques
 
 enum gz_err record_checked_manual_entry(struct deadline_action_request *x, const char *title)
 {
+    const bool is_correction = json_object_get(x->entry, "about") != NULL;
     return record_staff_action_on_deadline(
-        x, (struct deadline_action_to_store){.audit_action = "suit_event_entered", .title = title});
+        x, (struct deadline_action_to_store){.audit_action = is_correction ? "suit_event_corrected"
+                                                                           : "suit_event_entered",
+                                             .title = title});
 }
 
-static enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
+enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
 {
     return reason_of_entry(x)[0] != 0 ? GZ_OK
                                       : refuse(x->why, GZ_MALFORMED, "“理由”未填写：请写明原因");
@@ -258,6 +269,10 @@ static enum gz_err check_event_is_not_duplicate(const struct deadline_action_req
                                                 const struct manual_entry            *old,
                                                 const struct loan_event              *event)
 {
+    /* The case's list has compared these by their identifiers. */
+    if (loan_event_kind_is_in(event, ON(PRESERVED) | ON(RELEASED)) ||
+        property_has_measure_kind(event->choice))
+        return GZ_OK;
     POOL_EACH(known, history->enforcement_steps)
         if (loan_events_are_equal(known, event) &&
             (old == NULL || strcmp(known->record, old->record) != 0))
@@ -366,6 +381,9 @@ static enum gz_err check_event(struct deadline_action_request *x, enum loan_even
     replace_case_number_with_suit_reference(history, typed);
     if (kind == EVENT_FILED) TRY(entered_filing_fill_defaults(x, old, typed));
     TRY(manual_entry_parse(history, typed, &x->entry, x->why));
+    TRY(property_naming_complete(
+        &(struct property_naming){history, x->deadlines->today, typed, old, .why = x->why},
+        x->entry));
     const struct manual_entry_form *form = manual_entry_form_of_event(event_shapes[kind].name);
     struct loan_event               event = manual_entry_to_event(x->entry, &others->pool);
     TRY(pool_check_for_failed_allocation(&others->pool));
@@ -675,6 +693,7 @@ enum gz_err confirm_manual_entry(struct deadline_action_request *x)
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_ENFORCEMENT_ENDED);
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_OPERATIVE_PART);
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_CLAIM_FELL);
+    if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_OLD_PROPERTY);
     TRY(begin_entry_for_reviewer_decision(x, REVIEW_VERIFIED, c));
     return record_reviewer_decision(x, REVIEW_VERIFIED, c, "hand_entry_verified");
 }

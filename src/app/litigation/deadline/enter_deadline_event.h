@@ -41,6 +41,11 @@ enum gz_err enter_manual_loan_events(struct deadline_action_request  *x,
                                      const struct manual_loan_record *last);
 /* Records x->entry, which the caller has parsed and checked, and which is no event. */
 enum gz_err record_checked_manual_entry(struct deadline_action_request *x, const char *title);
+/* Refuses x->entry unless it has a `reason`. */
+enum gz_err require_reason_in_entry(const struct deadline_action_request *x);
+/* Returns a new object with the fields of the record that stores a checked entry. */
+json_t     *manual_entry_record_fields(const struct loan_history *history, const json_t *entry,
+                                       const char *title);
 /* Revokes an entry. Fields: `record` (the entry's evidence number) and `reason`. */
 enum gz_err revoke_manual_loan_event(struct deadline_action_request *x);
 /* Records that staff have asked the court about a deadline that the court has to meet. The input

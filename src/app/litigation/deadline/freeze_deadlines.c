@@ -3,7 +3,8 @@
 #include "app/litigation/history/state/case_property.h"
 
 static const struct deadline_wording waiting = {
-    "renew", "核实轮候查封", .required_action = "向登记机关或法院核实是否已转为首封；需要续行的，提出申请",
+    "renew", "核实轮候查封",
+    .required_action = "向登记机关或法院核实是否已转为首封；需要续行的，提出申请",
     .consequence = "已转为首封而未续行的，查封、冻结失效", .legal_source = "查封规定26, 27"};
 
 bool freeze_deadlines_is_waiting(const struct deadline *row)

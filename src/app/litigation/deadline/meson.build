@@ -14,6 +14,9 @@ app_sources += files(
   'loan_deadlines.c',
   'needless_freezes.c',
   'property_entry.c',
+  'property_naming.c',
+  'property_pick.c',
+  'freeze_deadlines.c',
   'fee_refund_deadlines.c',
   'screen_suit_for_expired_rights.c',
 )

@@ -13,10 +13,19 @@ bool needless_freezes_include(const struct deadline *row)
     return row->wording == &lifting;
 }
 
-bool needless_freezes_include_asset(const struct deadline_rows *rows, const char *key)
+/* Another loan of the case has its own freezes' deadlines, and its suit is over if this one's are.
+ */
+bool needless_freezes_include_thing(const struct loan_history *h, const struct deadline_rows *rows,
+                                    const struct property *thing, struct date day)
 {
+    const struct property_freeze *f = property_main_freeze(case_property_list(h), thing, day);
+    struct date                   withdrawn_on = {0};
+    if (property_freeze_state(f, day) != FREEZE_STANDS) return false;
+    if (!case_property_is_own(h, f->loan))
+        return finished_suits_are_all(h, day, &withdrawn_on) &&
+               !date_is_before(withdrawn_on, f->since);
     POOL_EACH(row, *rows)
-        if (needless_freezes_include(row) && strcmp(row->asset, key) == 0) return true;
+        if (needless_freezes_include(row) && strcmp(row->asset, f->key) == 0) return true;
     return false;
 }
 

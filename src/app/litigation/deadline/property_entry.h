@@ -1,16 +1,11 @@
-/* Lets staff add to a loan's property (state/case_property.h): a thing's value, the outcome of
- * its auction, or that two rows are one thing. revoke_manual_loan_event takes such an entry back.
- */
+/* Lets staff enter what only the case's property needs: a thing's value, the result of an auction,
+ * the ruling on a sale, a freeze that becomes the first, and that two things are one or two.
+ * revoke_manual_loan_event takes such an entry back. */
 #pragma once
 #include "app/litigation/deadline/enter_deadline_event.h"
-#include "app/litigation/history/state/case_property.h"
 
-/* The input's `event` names a form of manual_event_forms.h, and `thing` is a row's key.
- * `same_as` is the other row's label. */
+/* The input's `event` names one of `property_forms`, and `pick` says what the entry is about
+ * (property_naming.h). The optional field `replaces` names the record that it corrects. */
 enum gz_err property_entry_enter(struct deadline_action_request *x);
-
-/* Returns a new string that tells the row from all others of the loan. */
-json_t *property_entry_label(const struct loan_history *h, const struct property *row);
-/* Whether the row has a listing whose day has come, and whose outcome nobody has entered. */
-bool    property_entry_awaits_outcome(const struct loan_history *h, const struct property *row,
-                                      struct date day);
+/* Whether staff may correct the entry, which they can otherwise only revoke. */
+bool        property_entry_may_be_corrected(const struct manual_entry *entry);

@@ -76,6 +76,9 @@ static enum gz_err name_new_thing(struct naming *x)
 {
     if (x->e.name[0] == 0) return reject(x, GZ_MALFORMED, "“财产”未填写");
     x->e.thing = new_id(x, "thing");
+    /* The list would otherwise take a request of that name for this thing's. */
+    POOL_EACH(row, x->list->rows)
+        if (row->is_lead && strcmp(row->name, x->e.name) == 0) x->e.other = row->id;
     return GZ_OK;
 }
 
@@ -111,7 +114,8 @@ static enum gz_err name_freeze_by_name(struct naming *x)
 {
     const struct property_named row = as_named(&x->e);
     POOL_EACH(known, x->list->entries)
-        if ((!known->is_revoked || x->request->counts_revoked) && property_entry_repeats(known, row))
+        if ((!known->is_revoked || x->request->counts_revoked) &&
+            property_entry_repeats(known, row))
             return reject_repetition(x, known);
     const struct property_match match = property_match_freeze(x->list, row);
     if (match.kind == MATCH_UNCLEAR)
@@ -146,7 +150,8 @@ static enum gz_err name_released_freeze(struct naming *x)
         found = f;
     }
     if (found == NULL)
-        return reject(x, GZ_CONFLICT, "本案没有该财产尚未解除的查封、冻结：请核对名称，或先登记查封");
+        return reject(x, GZ_CONFLICT,
+                      "本案没有该财产尚未解除的查封、冻结：请核对名称，或先登记查封");
     name_freeze(x, found);
     return GZ_OK;
 }
@@ -222,7 +227,7 @@ static bool is_described(const struct naming *x, const struct property_measure *
 {
     const struct property *row = property_by_row(x->list, m->row);
     const char            *owner = property_measure_owner(x->list, m);
-    const bool             is_sale = m->result == MEASURE_IS_SOLD && x->e.measure_kind == MEASURE_SALE;
+    const bool is_sale = m->result == MEASURE_IS_SOLD && x->e.measure_kind == MEASURE_SALE;
     if ((m->kind != x->e.measure_kind && !is_sale) || date_is_before(x->e.on, m->on)) return false;
     if (x->e.party[0] != 0 && owner[0] != 0 && strcmp(owner, x->e.party) != 0) return false;
     return x->e.name[0] == 0 ||
@@ -254,9 +259,10 @@ static enum gz_err name_sale(struct naming *x)
         x->e.measure = new_id(x, "measure");
         return name_thing_of_measure(x);
     }
-    const bool takes_ruling =
-        m->kind == MEASURE_IN_KIND || property_measure_is_sale(m) || property_measure_is_open_listing(m);
-    if (!takes_ruling || (x->e.act != PROPERTY_RULED && (m->is_stored || !date_is_known(m->ruled_on))))
+    const bool takes_ruling = m->kind == MEASURE_IN_KIND || property_measure_is_sale(m) ||
+                              property_measure_is_open_listing(m);
+    if (!takes_ruling ||
+        (x->e.act != PROPERTY_RULED && (m->is_stored || !date_is_known(m->ruled_on))))
         return reject(x, GZ_CONFLICT, STALE_PICK);
     if (x->e.act == PROPERTY_UNSOLD)
         return reject(x, GZ_CONFLICT, "该次拍卖已有成交裁定：流拍的是另一次的，请另行登记拍卖结果");
@@ -295,11 +301,13 @@ void property_naming_declare_ends(struct form *form, const struct loan_history *
                                   const struct property *row, const char *record, json_t *when)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    DEFER(json_unref) json_t   *is_whole = json_pack("{s:s, s:[s]}", "key", "extent", "is", EXTENT_WHOLE);
+    DEFER(json_unref) json_t           *is_whole =
+        json_pack("{s:s, s:[s]}", "key", "extent", "is", EXTENT_WHOLE);
     const struct property_list *list = case_property_list(h);
     size_t                      n = 0;
     PROPERTY_EACH(f, list, freezes, row) n += may_end(f, record);
-    PROPERTY_EACH(f, list, freezes, row) {
+    PROPERTY_EACH(f, list, freezes, row)
+    {
         if (!may_end(f, record)) continue;
         const struct ends_key key = key_of_answer(f);
         const char           *known = f->end == FREEZE_END_RELEASED ? ENDS_YES
@@ -333,7 +341,8 @@ static enum gz_err name_ended_freezes(struct naming *x)
     x->e.freeze = "";
     if (!x->e.is_whole || row == NULL) return GZ_OK;
     PROPERTY_EACH(f, x->list, freezes, row) n += may_end(f, own);
-    PROPERTY_EACH(f, x->list, freezes, row) {
+    PROPERTY_EACH(f, x->list, freezes, row)
+    {
         const char *answer = input_text(x, key_of_answer(f).text);
         if (!may_end(f, own)) continue;
         if (answer[0] == 0 && x->was != NULL && x->was->is_whole)
@@ -341,8 +350,9 @@ static enum gz_err name_ended_freezes(struct naming *x)
         if (answer[0] == 0 && n == 1) answer = ENDS_YES;
         if (strcmp(answer, ENDS_YES) == 0) TRY(buf_add_all(&ids, ids.n > 0 ? " " : "", f->id));
         else if (strcmp(answer, ENDS_NO) != 0)
-            return reject(x, GZ_MALFORMED,
-                          "请逐项选择该财产的查封、冻结是否随之解除：可在“财产”页签该财产的菜单中登记");
+            return reject(
+                x, GZ_MALFORMED,
+                "请逐项选择该财产的查封、冻结是否随之解除：可在“财产”页签该财产的菜单中登记");
     }
     x->e.freeze = pool_copy_string(&x->pool, buf_bytes(&ids));
     return GZ_OK;
@@ -385,6 +395,7 @@ static enum gz_err keep_identity(struct naming *x)
     const bool                   is_measure = x->e.act == PROPERTY_MEASURE;
     x->e.is_stored = was->is_stored && (is_measure || x->e.act == PROPERTY_LIFTED);
     x->e.measure = was->measure;
+    x->e.other = was->other;
     if (is_measure && (x->pick.id != NULL || x->is_new || was->thing[0] == 0 || x->e.name[0] == 0))
         return name_thing_of_measure(x);
     if (x->e.name[0] == 0) x->e.name = was->name;
@@ -413,7 +424,9 @@ static enum gz_err give_identifiers(struct naming *x, struct property_picks pick
     case PROPERTY_LIFTED: return name_lifted_measure(x, picks);
     case PROPERTY_JOINED:
     case PROPERTY_PARTED: return name_pair(x, picks);
-    default: name_thing(x, x->pick.thing); return is_moved ? GZ_OK : reject(x, GZ_CONFLICT, STALE_PICK);
+    default:
+        name_thing(x, x->pick.thing);
+        return is_moved ? GZ_OK : reject(x, GZ_CONFLICT, STALE_PICK);
     }
 }
 
@@ -433,9 +446,9 @@ static bool says_the_same(const struct naming *x, const struct property_entry *k
         (x->was != NULL && date_is_same(x->was->on, e->on) && strcmp(x->was->thing, e->thing) == 0))
         return false;
     const struct property *row = property_by_id(x->list, e->thing);
-    const bool             is_same_thing =
-        e->thing[0] == 0 ? known->thing[0] == 0
-                         : row != NULL && row == property_by_id(x->list, known->thing);
+    const bool is_same_thing = e->thing[0] == 0
+                                   ? known->thing[0] == 0
+                                   : row != NULL && row == property_by_id(x->list, known->thing);
     return has_same_days && is_same_thing && known->fen == e->fen &&
            strcmp(known->party, e->party) == 0 &&
            (e->act != PROPERTY_MEASURE || known->measure_kind == e->measure_kind);
@@ -444,7 +457,8 @@ static bool says_the_same(const struct naming *x, const struct property_entry *k
 static enum gz_err check_entry(struct naming *x, const json_t *entry)
 {
     const enum property_act act = x->e.act;
-    if (date_is_before(x->request->today, x->e.on) && (act == PROPERTY_PROMOTED || (act >= PROPERTY_UNSOLD && act <= PROPERTY_RULED)))
+    if (date_is_before(x->request->today, x->e.on) &&
+        (act == PROPERTY_PROMOTED || (act >= PROPERTY_UNSOLD && act <= PROPERTY_RULED)))
         return reject(x, GZ_MALFORMED, "所填日期晚于今日，只能登记已发生的事项");
     POOL_EACH(known, x->list->entries)
         if (says_the_same(x, known)) return reject_repetition(x, known);
@@ -487,7 +501,8 @@ enum gz_err property_naming_complete(struct property_naming *request, json_t *en
     if (has_measure && x.pick.measure == NULL && !property_has_measure_kind(x.e.measure_kind))
         return x.e.measure_kind != CHOICE_NONE ? GZ_OK : reject(&x, GZ_MALFORMED, "“措施”未填写");
     POOL_EACH(known, x.list->entries)
-        if (request->old != NULL && x.was == NULL && strcmp(known->record, request->old->record) == 0)
+        if (request->old != NULL && x.was == NULL &&
+            strcmp(known->record, request->old->record) == 0)
             x.was = known;
     TRY(give_identifiers(&x, picks));
     TRY(check_entry(&x, entry));

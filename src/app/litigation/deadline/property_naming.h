@@ -25,7 +25,7 @@ enum gz_err property_naming_complete(struct property_naming *x, json_t *entry);
 /* Returns what the field `pick` of this form offers: a set of PICK_…, or 0 if it has none. */
 unsigned property_naming_picks_of(const char *event);
 /* Declares a field for each freeze that a ruling or 以物抵债 of the whole thing may release.
- * `record` is that entry's own evidence number, or "" for a new one. The page shows the fields while
- * the JSON condition `when` holds, or without one while the whole thing is chosen. */
+ * `record` is that entry's own evidence number, or "" for a new one. The page shows the fields
+ * while the JSON condition `when` holds, or without one while the whole thing is chosen. */
 void     property_naming_declare_ends(struct form *form, const struct loan_history *h,
                                       const struct property *row, const char *record, json_t *when);

@@ -102,9 +102,9 @@ struct property_picks property_picks_list(const struct loan_history *h, unsigned
     struct property_picks       picks = {0};
     POOL_EACH(f, list->freezes) {
         if (!(kinds & PICK_FREEZES) || f->end == FREEZE_END_RELEASED) continue;
-        const char *label =
-            JOIN(pool, has_both ? "续行：" : "", describe_thing(property_by_row(list, f->row), pool),
-                 "（", property_pick_describe_term(f, pool), "）");
+        const char *label = JOIN(pool, has_both ? "续行：" : "",
+                                 describe_thing(property_by_row(list, f->row), pool), "（",
+                                 property_pick_describe_term(f, pool), "）");
         POOL_APPEND(pool, picks, (&(struct property_pick){f->id, label, .freeze = f}));
     }
     POOL_EACH(p, list->rows) {
@@ -115,9 +115,9 @@ struct property_picks property_picks_list(const struct loan_history *h, unsigned
     }
     POOL_EACH(m, list->measures)
         if (is_offered(m, kinds, today))
-            POOL_APPEND(pool, picks,
-                        (&(struct property_pick){m->id, label_of_measure(list, m, pool),
-                                                 .measure = m}));
+            POOL_APPEND(
+                pool, picks,
+                (&(struct property_pick){m->id, label_of_measure(list, m, pool), .measure = m}));
     tell_labels_apart(picks, pool);
     return picks;
 }

@@ -7,6 +7,7 @@
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "base/refusal.h"
+#include "litigation/property/property_entry.h"
 #include "litigation/suit_draft_state.h"
 
 struct entered_event_check_context {
@@ -55,6 +56,12 @@ static enum gz_err check_event_dates(const struct entered_event_check_context *x
                : GZ_OK;
 }
 
+/* LAW 民事诉讼法#104 保全规定#17 */
+static bool may_precede_filing(const struct loan_event *e)
+{
+    return e->kind == EVENT_PRESERVED;
+}
+
 /* Checks a hand-entered "suit was filed" event. It is refused if the suit already has one, or if
  * its date is later than another event of the suit. */
 static enum gz_err check_suit_filing_event(const struct entered_event_check_context *x,
@@ -64,8 +71,7 @@ static enum gz_err check_suit_filing_event(const struct entered_event_check_cont
         return refuse(x->why, GZ_CONFLICT,
                       "本案已提交法院：补正请登记“已提交补正材料”，另行起诉请选择“另案”");
     POOL_EACH(e, x->history->events)
-        if (bytes_equal_c_string(e->suit, suit) && e->on.year != 0 &&
-            (e->kind != EVENT_PRESERVED || !suit_reference_is_imported(suit)) &&
+        if (bytes_equal_c_string(e->suit, suit) && e->on.year != 0 && !may_precede_filing(e) &&
             loan_event_days_since_1970(e) < loan_event_days_since_1970(x->event))
             return refuse_event_date(x, "on", "晚于本案的后续事项 ", e->on);
     return GZ_OK;
@@ -74,9 +80,12 @@ static enum gz_err check_suit_filing_event(const struct entered_event_check_cont
 static enum gz_err check_enforcement_event(const struct entered_event_check_context *x,
                                            const char                               *suit)
 {
+    /* Another court may sell a thing first. LAW 民诉解释#506 */
+    if (x->event->choice >= MEASURE_APPRAISAL && x->event->choice <= MEASURE_IN_KIND) return GZ_OK;
     if (suit_last_event_of_kinds(x->history, suit, ON(ENFORCEMENT)) == NULL)
         return refuse(x->why, GZ_CONFLICT, "本案尚未申请执行：请先登记“已申请执行”");
-    if (x->event->kind != EVENT_MEASURE_LIFTED) return GZ_OK;
+    if (x->event->kind != EVENT_MEASURE_LIFTED || property_has_measure_kind(x->event->choice))
+        return GZ_OK;
     POOL_EACH(taken, x->history->enforcement_steps)
         if (enforcement_measure_is_lifted_by(x->history, taken, x->event)) return GZ_OK;
     return refuse(x->why, GZ_CONFLICT,
@@ -122,7 +131,7 @@ static enum gz_err check_event_fits_suit_stage(const struct entered_event_check_
     if (filed == NULL)
         return refuse(x->why, GZ_CONFLICT,
                       "该笔贷款下无已提交法院的此案件：请先登记“已在窗口起诉”");
-    if (on < days_since_1970_or_zero(filed->on))
+    if (on < days_since_1970_or_zero(filed->on) && !may_precede_filing(x->event))
         return refuse_event_date(x, "on", "早于法院收件日 ", filed->on);
     if (loan_event_kind_is_in(x->event, ON_ENFORCEMENT_STEPS))
         return check_enforcement_event(x, suit);

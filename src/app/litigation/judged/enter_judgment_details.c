@@ -3,15 +3,19 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/deadline/property_pick.h"
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/course/operative_part_from_court.h"
 #include "app/litigation/history/course/paper_doubts.h"
+#include "app/litigation/history/course/property_fields.h"
 #include "app/litigation/history/course/received_decision.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/judged/officer_form.h"
 #include "app/litigation/judged/parse_operative_part_form.h"
+#include "app/litigation/judged/payment_source.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -253,6 +257,12 @@ bool judgment_request_names(const struct judgment_entry_request *x, const char *
     return json_member_is(x->form, key, text);
 }
 
+/* Two accounts may well bring equal sums on one day. */
+static bool has_same_source(const struct judgment_entry *a, const struct judgment_entry *b)
+{
+    return a->source_thing[0] == 0 || b->source_thing[0] == 0 || strcmp(a->source, b->source) == 0;
+}
+
 static bool is_duplicate_judgment_entry(const struct decided_suit_context *s,
                                         enum judgment_entry_kind           kind,
                                         const struct judgment_entry       *e)
@@ -262,7 +272,7 @@ static bool is_duplicate_judgment_entry(const struct decided_suit_context *s,
             days_since_1970_or_zero(other->on) == days_since_1970_or_zero(e->on) &&
             other->amount == e->amount && strcmp(other->voucher_no, e->voucher_no) == 0 &&
             strcmp(other->party_name, e->party_name) == 0 &&
-            strcmp(other->related_record, e->related_record) == 0 &&
+            strcmp(other->related_record, e->related_record) == 0 && has_same_source(other, e) &&
             (strcmp(other->payment_channel, PAID_IN_KIND) == 0) ==
                 (strcmp(e->payment_channel, PAID_IN_KIND) == 0) &&
             strcmp(other->asset_lead, e->asset_lead) == 0)
@@ -281,14 +291,15 @@ static bool is_entered_on_other_loan(const struct decided_suit_context *s,
     return false;
 }
 
+/* The stop that asks for a value names the record of its 以物抵债. */
 static enum gz_err link_value_to_measure(const struct judgment_entry_request *x, json_t *entry)
 {
-    POOL_EACH(stop, x->suit.debt->suit->judged.stops)
-        if (stop->cause == STOP_IN_KIND && judgment_request_names(x, "measure", stop->source))
-            return json_put(entry, "about", json_string(stop->source));
-    return judgment_request_names(x, "measure", "")
-               ? GZ_OK
-               : refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
+    if (judgment_request_names(x, "measure", "")) return GZ_OK;
+    POOL_EACH(m, case_property_list(x->suit.history)->measures)
+        if (property_measure_task(m).wants == TASK_VALUE &&
+            judgment_request_names(x, "measure", m->record))
+            return json_put(entry, "source", json_string(m->id));
+    return refuse(x->why, GZ_CONFLICT, CHANGED_MEANWHILE);
 }
 
 static enum gz_err check_received_money(const struct judgment_entry_request *x, const json_t *entry)
@@ -299,8 +310,9 @@ static enum gz_err check_received_money(const struct judgment_entry_request *x, 
     if (days_since_1970_or_zero(e.on) < loan_event_days_since_1970(filed))
         return refuse(x->why, GZ_MALFORMED, "“到账日”早于法院收件日：请对照证明材料核对日期");
     const int32_t seized = days_since_1970_or_zero(e.seized_on);
-    if (seized != 0 &&
-        (seized < loan_event_days_since_1970(filed) || seized > days_since_1970_or_zero(e.on)))
+    const bool    is_typed = strcmp(e.source, PAYMENT_SOURCE_OTHER) == 0 || e.source[0] == 0;
+    if (seized != 0 && (seized < loan_event_days_since_1970(filed) ||
+                        (is_typed && seized > days_since_1970_or_zero(e.on))))
         return refuse(x->why, GZ_MALFORMED,
                       "“划拨或成交裁定日”须在法院收件日与到账日之间：请对照裁定核对日期");
     if (seized != 0 && strcmp(e.payment_channel, PAID_IN_KIND) == 0)
@@ -314,15 +326,44 @@ static enum gz_err check_received_money(const struct judgment_entry_request *x, 
     return GZ_OK;
 }
 
+static const struct judgment_record_and_audit_labels taking_back = {
+    "taken_back", "撤销登记", .audit_action = "judged_entry_taken_back"};
+
+/* A seizure or ruling that the payment tells of is recorded in the same transaction, and so is
+ * `next` unless it is NULL. */
+static enum gz_err store_payment(struct judgment_entry_request *x, json_t *entry,
+                                 const struct judgment_entry     *old,
+                                 const struct manual_loan_record *next)
+{
+    DEFER(json_unref) json_t        *event = NULL, *fields = NULL;
+    const struct payment_source_form of = {x->suit.history, x->suit.today, .old = old};
+    TRY(payment_source_apply(of, x->suit.reference, entry, &event, x->why));
+    TRY(check_received_money(x, entry));
+    if (event != NULL)
+        TRY(json_assign_or_fail_if_null(
+            &fields, manual_entry_record_fields(
+                         x->suit.history, event,
+                         manual_entry_form_of_event(property_fields_event(event))->title)));
+    if (old != NULL && event == NULL) {
+        DEFER(json_unref) json_t *before = judgment_entry_to_record_fields(old->stored),
+                                 *now = judgment_entry_to_record_fields(entry);
+        if (json_equal(before, now)) return refuse(x->why, GZ_CONFLICT, "与当前内容相同，无需更正");
+    }
+    const struct manual_loan_record source = {x->loan_id, ENTERED_KIND, .fields = fields,
+                                              .next = next};
+    return store_judgment_records(
+        x, entry,
+        (struct judgment_record_and_audit_labels){
+            "transfer", old == NULL ? "登记执行款" : "更正执行款", "transfer_entered", x},
+        event != NULL ? &source : next);
+}
+
 enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
 {
     DEFER(json_unref) json_t *entry = NULL;
     TRY(read_judgment_entry_form(x, define_money_received_form, &entry));
     TRY(link_value_to_measure(x, entry));
-    TRY(check_received_money(x, entry));
-    return store_judgment_record(
-        x, entry,
-        (struct judgment_record_and_audit_labels){"transfer", "登记执行款", "transfer_entered", x});
+    return store_payment(x, entry, NULL, NULL);
 }
 
 enum gz_err enter_repaid_fee(struct judgment_entry_request *x, struct date on, int64_t amount_fen,
@@ -337,9 +378,6 @@ enum gz_err enter_repaid_fee(struct judgment_entry_request *x, struct date on, i
         (struct judgment_record_and_audit_labels){"transfer", "登记回款", "transfer_entered", x});
 }
 
-static const struct judgment_record_and_audit_labels taking_back = {
-    "taken_back", "撤销登记", .audit_action = "judged_entry_taken_back"};
-
 enum gz_err revoke_repaid_fee(struct judgment_entry_request *x, const char *record,
                               const char *reason)
 {
@@ -348,21 +386,17 @@ enum gz_err revoke_repaid_fee(struct judgment_entry_request *x, const char *reco
 }
 
 enum gz_err correct_received_enforcement_money(struct judgment_entry_request *x,
-                                               const struct judgment_entry   *old,
-                                               const struct judgment_entry *now, const char *reason)
+                                               const struct judgment_entry *old, json_t *answers,
+                                               const char *reason)
 {
     DEFER(json_unref) json_t *entry = json_deep_copy(old->stored);
     DEFER(json_unref) json_t *answer =
         json_pack("{s:s, s:s}", "about", old->record, "reason", reason);
     DEFER(json_unref) json_t *revocation = record_fields_of_entry(x, answer, taking_back);
-    if (answer == NULL || revocation == NULL) return GZ_MEMORY;
-    TRY(json_put(entry, "day", json_of_date(now->on)));
-    TRY(json_put(entry, "amount", json_of_money(money_of_fen(now->amount))));
-    TRY(json_put(entry, "seized_on", json_string(iso_date_text_of(now->seized_on).text)));
-    TRY(check_received_money(x, entry));
-    return store_judgment_records(
-        x, entry,
-        (struct judgment_record_and_audit_labels){"transfer", "更正执行款", "transfer_entered", x},
+    if (answer == NULL || revocation == NULL || json_object_update(entry, answers) != 0)
+        return GZ_MEMORY;
+    return store_payment(
+        x, entry, old,
         &(struct manual_loan_record){x->loan_id, JUDGMENT_KIND, .fields = revocation});
 }
 

@@ -53,12 +53,11 @@ enum gz_err enter_repaid_fee(struct judgment_entry_request *x, struct date on, i
                              struct bytes payer, struct bytes voucher_no);
 enum gz_err revoke_repaid_fee(struct judgment_entry_request *x, const char *record,
                               const char *reason);
-/* Revokes the transfer `old` and stores it anew with this day, sum and day of seizure, in one
- * transaction. Only those members of `now` are read. */
+/* Revokes the transfer `old` and stores it anew, in one transaction. `answers` replace the members
+ * of its entry, and also have what payment_source.h asks. An empty text removes a member. */
 enum gz_err correct_received_enforcement_money(struct judgment_entry_request *x,
-                                               const struct judgment_entry   *old,
-                                               const struct judgment_entry   *now,
-                                               const char                    *reason);
+                                               const struct judgment_entry *old, json_t *answers,
+                                               const char *reason);
 /* These two record whether the repayment "record" is the same money as the transfer "transfer".
  * Without that field, the second sets a matched repayment apart from all transfers. */
 enum gz_err mark_repayment_duplicate(struct judgment_entry_request *x);

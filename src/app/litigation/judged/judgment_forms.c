@@ -1,10 +1,12 @@
 #include "app/litigation/judged/judgment_forms.h"
 
+#include "app/litigation/deadline/property_pick.h"
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/build/shared_case_money.h"
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/received_decision.h"
 #include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/judged/payment_source.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 
@@ -64,11 +66,9 @@ void define_money_received_form(struct form *form, const struct decided_suit_con
 {
     add_prefilled_field(form, FIELD("on", "到账日", .type = TYPED_DAY), "");
     add_prefilled_field(form, FIELD("amount", "金额", SUM), "");
-    add_prefilled_field(
+    payment_source_declare_fields(
         form,
-        FIELD("seized_on", "划拨或成交裁定日", TYPED_DAY, OPTIONAL,
-              .hint = "法院划拨存款或拍卖、变卖财产的，请填写。该笔款项的利息计至该日。"),
-        "");
+        (struct payment_source_form){s->history, s->today, .kinds = PICK_SOURCES | PICK_IN_KIND});
     add_prefilled_choice(
         form, FIELD("way", "款项类型", .hint = "以物抵债的，到账日填裁定生效日，金额填抵债金额。"),
         MONEY_FROM_COURT, json_pack("[s, s, s]", MONEY_FROM_COURT, COSTS_FROM_PAYER, PAID_IN_KIND));
@@ -85,7 +85,9 @@ void define_value_in_kind_form(struct form *form, const struct decided_suit_cont
 {
     add_prefilled_field(form, FIELD("on", "裁定生效日", .type = TYPED_DAY), "");
     add_prefilled_field(form, FIELD("amount", "抵债金额", SUM), "");
-    add_prefilled_choice(form, FIELD("party", "财产所有人", OPTIONAL), "", debtor_names(s));
+    add_prefilled_choice(
+        form, FIELD("party", "财产所有人", OPTIONAL, .hint = "财产已登记所有人的，不必选择。"), "",
+        debtor_names(s));
     if (shared_case_of_suit(s->history, s->reference) != NULL) add_division_field(form);
     form_declare_and_read_field(form, &proof_field, NULL);
 }

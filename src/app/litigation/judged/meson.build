@@ -6,6 +6,7 @@ app_sources += files(
   'deduction_question.c',
   'enter_judgment_details.c',
   'judgment_debt_summary.c',
+  'payment_source.c',
   'judgment_forms.c',
   'officer_fees.c',
   'officer_form.c',

@@ -5,7 +5,7 @@
 #include "app/litigation/deadline/property_naming.h"
 #include "app/litigation/history/course/entry_parser.h"
 #include "app/litigation/history/course/property_fields.h"
-#include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "base/refusal.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -15,7 +15,6 @@
 #define NEW_SEIZURE_LABEL "尚未登记的扣划"
 #define NEW_RULING        "ruling"
 #define NEW_RULING_LABEL  "尚未登记的成交裁定"
-#define OTHER_SOURCE      "other"
 #define OTHER_LABEL       "其他"
 #define DAY_LABEL         "划拨或成交裁定日"
 #define ASK(form, known, ...)                                                                      \
@@ -50,7 +49,8 @@ bool payment_source_names_payer(const struct loan_history *h, const struct judgm
 /* Sets a member of the field that was declared last, and takes over `value`. */
 static void amend_field(struct form *form, const char *member, json_t *value)
 {
-    json_object_set_new(json_array_get(form->fields, json_array_size(form->fields) - 1), member, value);
+    json_object_set_new(json_array_get(form->fields, json_array_size(form->fields) - 1), member,
+                        value);
 }
 
 /* Takes over `labels`. */
@@ -66,7 +66,8 @@ static json_t *list_unruled(const struct payment_source_form *of, struct propert
     json_t *labels = json_array();
     POOL_EACH(one, picks)
         if (lacks_ruling(one->measure) &&
-            (row == NULL || property_by_row(case_property_list(of->history), one->measure->row) == row))
+            (row == NULL ||
+             property_by_row(case_property_list(of->history), one->measure->row) == row))
             json_array_append_new(labels, json_string(one->label));
     return labels;
 }
@@ -83,7 +84,7 @@ static void declare_source(struct form *form, const struct payment_source_form *
         choices[n++] = (struct form_choice){NEW_SEIZURE_LABEL, NEW_SEIZURE};
         choices[n++] = (struct form_choice){NEW_RULING_LABEL, NEW_RULING};
     }
-    choices[n++] = (struct form_choice){OTHER_LABEL, OTHER_SOURCE};
+    choices[n++] = (struct form_choice){OTHER_LABEL, PAYMENT_SOURCE_OTHER};
     for (size_t i = 0; i < n; i++)
         if (strcmp(choices[i].code, own) == 0) known = choices[i].word;
     ASK(form, known, "source", "款项来源", TYPED_CHOICE, .choices = choices, .when = of->when,
@@ -97,8 +98,9 @@ static void declare_new_thing(struct form *form, const struct payment_source_for
 {
     static const struct form_field_display_condition if_new = {
         "source", {NEW_SEIZURE_LABEL, NEW_RULING_LABEL}};
-    const struct property_picks things = property_picks_list(of->history, PICK_THINGS, of->today, pool);
-    struct form_choice         *choices = pool_alloc(pool, (things.n + 2) * sizeof *choices);
+    const struct property_picks things =
+        property_picks_list(of->history, PICK_THINGS, of->today, pool);
+    struct form_choice *choices = pool_alloc(pool, (things.n + 2) * sizeof *choices);
     if (choices == NULL) return;
     POOL_EACH(one, things) choices[one - things.all] = (struct form_choice){one->label, one->id};
     choices[things.n] = (struct form_choice){PICK_NEW_LABEL, PICK_NEW};
@@ -162,8 +164,9 @@ static void declare_limit(struct form *form, const struct payment_source_form *o
         if (is_security_of_guarantor(of->history, one->measure))
             json_array_append_new(labels, json_string(one->label));
     if (json_array_size(labels) == 0) return;
-    ASK(form, of->old != NULL && of->old->has_one_limit ? ONE_LIMIT_WORD : "不计入", "one_limit",
-        "保证限额", TYPED_CHOICE, .choices = FORM_CHOICES({"不计入", ""}, {ONE_LIMIT_WORD, NULL}),
+    ASK(form, of->old != NULL && of->old->has_one_limit ? ONE_LIMIT_WORD : ONE_LIMIT_NO,
+        "one_limit", "保证限额", TYPED_CHOICE,
+        .choices = FORM_CHOICES({ONE_LIMIT_NO, ""}, {ONE_LIMIT_WORD, NULL}),
         .hint = "担保物的价款不占用其所有人的保证限额；文书规定两者共用一个限额的，选择计入。");
     amend_field(form, "when", if_source_is(json_incref(labels)));
 }
@@ -200,13 +203,15 @@ struct source_copy {
 static enum gz_err store_copy(const struct sourced_payment *x, struct source_copy from)
 {
     const struct loan_history *h = x->of->history;
-    const char *owner = from.owner[0] == 0 ? NULL : loan_history_find_party_key(h, bytes_str(from.owner));
+    const char                *owner =
+        from.owner[0] == 0 ? NULL : loan_history_find_party_key(h, bytes_str(from.owner));
     const char *typed = loan_history_find_party_key(h, bytes_str(x->paid.party_name));
     if (owner != NULL && x->paid.party_name[0] != 0 && typed != NULL && strcmp(owner, typed) != 0)
         return refuse_all(x->why, GZ_MALFORMED, "所选款项来源是", from.owner,
                           "的财产，与所选的付款人不同：请核对，或不选付款人");
     if (owner != NULL)
-        TRY(json_put(x->entry, "party.name", json_string(loan_history_party_by_key(h, owner)->label)));
+        TRY(json_put(x->entry, "party.name",
+                     json_string(loan_history_party_by_key(h, owner)->label)));
     TRY(json_put(x->entry, "seized_on", json_string(iso_date_text_of(from.day).text)));
     TRY(json_put(x->entry, "source_thing", json_string(from.thing)));
     return json_put(x->entry, "source", json_string(from.measure));
@@ -232,10 +237,12 @@ static enum gz_err make_event(const struct sourced_payment *x, const char *suit,
         return GZ_MEMORY;
     if (is_seizure) json_object_del(typed, "extent");
     TRY(manual_entry_parse(h, typed, out, x->why));
-    TRY(property_naming_complete(&(struct property_naming){h, x->of->today, typed, .why = x->why}, *out));
+    TRY(property_naming_complete(&(struct property_naming){h, x->of->today, typed, .why = x->why},
+                                 *out));
     (void)property_fields_decode(h, *out, &pool, &e);
     TRY(pool_check_for_failed_allocation(&pool));
-    const char *owner = sale != NULL ? property_measure_owner(case_property_list(h), sale) : e.owner;
+    const char *owner =
+        sale != NULL ? property_measure_owner(case_property_list(h), sale) : e.owner;
     return store_copy(x, (struct source_copy){e.measure, e.thing, owner, e.on});
 }
 
@@ -245,12 +252,12 @@ static enum gz_err name_measure(const struct sourced_payment *x, const struct pr
     const struct property      *row = property_by_row(list, m->row);
     const bool                  is_in_kind = strcmp(x->paid.payment_channel, PAID_IN_KIND) == 0;
     if (is_in_kind != (m->kind == MEASURE_IN_KIND))
-        return refuse(x->why, GZ_MALFORMED,
-                      "“款项来源”与款项类型不符：以物抵债的金额须选择以物抵债，执行款须选择扣划或成交");
-    return store_copy(x, (struct source_copy){m->id, row == NULL ? "" : row->id,
-                                              property_measure_owner(list, m),
-                                              is_in_kind ? (struct date){0}
-                                                         : property_measure_interest_end(m)});
+        return refuse(
+            x->why, GZ_MALFORMED,
+            "“款项来源”与款项类型不符：以物抵债的金额须选择以物抵债，执行款须选择扣划或成交");
+    return store_copy(
+        x, (struct source_copy){m->id, row == NULL ? "" : row->id, property_measure_owner(list, m),
+                                is_in_kind ? (struct date){0} : property_measure_interest_end(m)});
 }
 
 static enum gz_err name_no_source(const struct sourced_payment *x)
@@ -263,7 +270,7 @@ static enum gz_err name_no_source(const struct sourced_payment *x)
         return refuse(x->why, GZ_MALFORMED,
                       "“款项来源”未选择：请对照法院的文书选择；都不是的，请选择“" OTHER_LABEL "”");
     json_object_del(x->entry, "source_thing");
-    return json_put(x->entry, "source", json_string(OTHER_SOURCE));
+    return json_put(x->entry, "source", json_string(PAYMENT_SOURCE_OTHER));
 }
 
 enum gz_err payment_source_apply(struct payment_source_form of, const char *suit, json_t *entry,
@@ -273,7 +280,8 @@ enum gz_err payment_source_apply(struct payment_source_form of, const char *suit
     const struct sourced_payment x = {&of, entry, judgment_entry_decode(typed, NULL), why};
     const char                  *source = x.paid.source;
     if (strcmp(x.paid.payment_channel, COSTS_FROM_PAYER) == 0) return name_no_source(&x);
-    const struct property_measure *m = property_measure_by_id(case_property_list(of.history), source);
+    const struct property_measure *m =
+        property_measure_by_id(case_property_list(of.history), source);
     const bool is_new = strcmp(source, NEW_SEIZURE) == 0 || strcmp(source, NEW_RULING) == 0;
     if (is_new || (m != NULL && lacks_ruling(m) && date_is_known(x.paid.seized_on)))
         return make_event(&x, suit, m, out_event);

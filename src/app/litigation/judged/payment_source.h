@@ -7,6 +7,9 @@
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/state/history.h"
 
+#define PAYMENT_SOURCE_OTHER "other" /* Records store it. */
+#define ONE_LIMIT_NO         "不计入"
+
 struct payment_source_form {
     const struct loan_history                 *history;
     struct date                                today;
@@ -22,4 +25,4 @@ void payment_source_declare_fields(struct form *form, struct payment_source_form
 enum gz_err payment_source_apply(struct payment_source_form of, const char *suit, json_t *entry,
                                  json_t **out_event, struct buf *why);
 /* Whether the payment has its payer from its source's thing, so that no correction asks for him. */
-bool        payment_source_names_payer(const struct loan_history *h, const struct judgment_entry *e);
+bool payment_source_names_payer(const struct loan_history *h, const struct judgment_entry *e);

@@ -436,6 +436,8 @@ const enum daily_todo_kind todo_task_of_check[] = {[CHECK_SUM_STOPPED] = DAY_SUM
                                                    [CHECK_OPERATIVE_PART] = DAY_PART_REVIEW,
                                                    [CHECK_PART_DIFFERS] = DAY_PART_DIFFERS,
                                                    [CHECK_MONEY_EXPECTED] = DAY_MONEY_EXPECTED,
+                                                   [CHECK_SALE_OPEN] = DAY_SALE_OPEN,
+                                                   [CHECK_OLD_PROPERTY] = DAY_OLD_PROPERTY,
                                                    [CHECK_AGREEMENT] = DAY_AGREEMENT,
                                                    [CHECK_REMAINDER] = DAY_REMAINDER_CHECK,
                                                    [CHECK_OTHER_BORROWER] = DAY_OTHER_BORROWER,

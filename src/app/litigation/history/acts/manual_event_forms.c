@@ -22,9 +22,9 @@ const struct manual_entry_form entered_forms[] = {
      "是否构成障碍由法院认定，因此仅影响较晚的届满日。障碍消除后请更正本条。", false},
     {"bankruptcy", "法院受理破产", "on=受理日 party? until?=申报截止日", NULL, false},
     {"claimed", "已申报债权", "on=申报日 party? note?", NULL, true},
-    {"preserved", "查封、冻结或者续行", "on=查封冻结日 suit? thing kind? until?=到期日",
-     "续行的，财产按原登记填写。", true},
-    {"released", "解除查封、冻结", "on=解除日 thing", NULL, false},
+    {"preserved", "查封、冻结或者续行",
+     "on=查封冻结日 suit? thing? owner? kind? rank? until?=到期日 term_reason?", NULL, true},
+    {"released", "解除查封、冻结", "on=解除日 thing?", NULL, false},
     {"filed", "已在窗口起诉", "on=法院收件日 suit? parties notes? things? court?",
      "以法院收件凭证所载日期为准。", true},
     {"supplement_due", "法院要求补正", "on=收到日 suit until=补正期限", NULL, false},
@@ -71,11 +71,13 @@ const struct manual_entry_form entered_forms[] = {
     {"enforcement", "已申请执行", "on=法院收件日 suit", NULL, true},
     {"enforcement_numbered", "执行立案", "on=立案日 suit case_no=执行案号 number_reason?",
      "请按执行案件受理通知书填写。恢复执行另有案号的，请再次登记。", false},
-    {"measure", "执行措施", "on=采取日 suit measure party?=被执行人 thing? until?=届满日或拍卖日 stay_reason?",
+    {"measure", "执行措施",
+     "on=采取日 suit measure party?=被执行人 thing? until?=届满日或拍卖日 value?=评估价（元） "
+     "extent? stay_reason?",
      "查封、冻结请登记“查封、冻结或者续行”，以便提醒续行。"
      "到账的款项、和解条款和抵债金额，请随后另行登记。", false},
-    {"measure_lifted", "解除执行措施", "on=解除日 suit measure party?=被执行人 thing?",
-     "撤回拍卖、和解不再履行、中止后恢复执行的，也在此登记。", false},
+    {"measure_lifted", "解除执行措施", "on=解除日 suit measure? party?=被执行人 thing?",
+     "撤回拍卖、买受人悔拍、和解不再履行、中止后恢复执行的，也在此登记。", false},
     {"enforcement_ended", "执行结束", "on=结束日 suit how", NULL, true},
 };
 static const struct manual_entry_form row_forms[] = {
@@ -93,9 +95,15 @@ const struct manual_entry_form typed_balance_form = {
     "book_balance", "账面余额", "on=余额日 note_no balance balance.interest balance.penalty?"
     " balance.compound? balance.overdue? overdue_since? interest_complete", NULL, false};
 const struct manual_entry_form property_forms[PROPERTY_FORMS] = {
-    [PROPERTY_FORM_VALUE] = {"thing_valued", "财产价值", "on thing value", NULL, false},
-    [PROPERTY_FORM_OUTCOME] = {"auction_ended", "拍卖结果", "on=结束日 thing outcome", NULL, false},
-    [PROPERTY_FORM_SAME] = {"things_joined", "合并财产", "on thing same_as", NULL, false},
+    [PROPERTY_FORM_VALUE] = {"thing_valued", "财产价值", "on thing? value", NULL, false},
+    [PROPERTY_FORM_OUTCOME] = {"auction_ended", "拍卖结果",
+                               "on=结束日 thing? outcome value?=成交价（元）", NULL, false},
+    [PROPERTY_FORM_RULING] = {"sale_ruled", "成交裁定", "on=裁定生效日 thing? extent?", NULL, false},
+    [PROPERTY_FORM_FIRST] = {"freeze_first", "转为首封",
+                             "on=转为首封日 thing? until?=到期日 term_reason?", NULL, false},
+    [PROPERTY_FORM_SAME] = {"things_joined", "合并财产", "on thing? same_as?", NULL, false},
+    [PROPERTY_FORM_APART] = {"things_parted", "取消合并财产", "on thing? same_as?=另一财产", NULL,
+                             false},
 };
 static const struct manual_entry_form review_forms[] = {
     [REVIEW_PREFERS_MANUAL_ENTRY] = {"preferred", "以本行登记为准", "on suit?", NULL, true},
@@ -174,6 +182,18 @@ const struct manual_entry_field entered_members[] = {
     {"outcome", "auction_outcome", "结果", .type = ENTERED_CHOICE, .is_informational = true,
      .choice_labels = {AUCTION_SOLD_WORD, "流拍"}, .choice_codes = {"sold", "unsold"}},
     {"same_as", "same_thing", "同一财产", .type = ENTERED_ASSET, .is_informational = true},
+    {"owner", "thing_owner", "所有人", .type = ENTERED_TEXT, .is_informational = true},
+    {"rank", "freeze_rank", "顺位", .type = ENTERED_CHOICE, .is_informational = true,
+     .choice_labels = {"首封", RANK_WAITING}, .choice_codes = {"first", "waiting"}},
+    {"extent", "extent", EXTENT_LABEL, .type = ENTERED_CHOICE, .is_informational = true,
+     .choice_labels = {EXTENT_WHOLE, EXTENT_PART}, .choice_codes = {"whole", "part"}},
+    {TERM_REASON_KEY, TERM_REASON_KEY, TERM_REASON_LABEL, .type = ENTERED_TEXT,
+     .is_informational = true},
+    /* No form has the identifiers, which deadline/property_naming.h gives. */
+    {"thing_id", "thing_id", "财产标识", .type = ENTERED_TEXT, .is_informational = true},
+    {"freeze_id", "freeze_id", "查封标识", .type = ENTERED_TEXT, .is_informational = true},
+    {"measure_id", "measure_id", "措施标识", .type = ENTERED_TEXT, .is_informational = true},
+    {"same_id", "same_id", "另一财产的标识", .type = ENTERED_TEXT, .is_informational = true},
     /* No form has this one. The program reads it from the proof. */
     {PAPER_SAYS_KEY, PAPER_SAYS_KEY, "文书所载的二审结果", .type = ENTERED_TEXT,
      .is_informational = true},

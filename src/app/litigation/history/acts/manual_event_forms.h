@@ -88,9 +88,24 @@ bool manual_entry_form_next_field(struct bytes *rest, struct manual_form_field_s
 /* The forms (manual_event_forms.h) in which staff add to a loan's property (case_property.h). Their
  * entries are no events, and change no period. */
 
-#define AUCTION_SOLD_WORD "成交" /* Records store it. */
+/* Records store these words. */
+#define AUCTION_SOLD_WORD "成交"
+#define RANK_WAITING      "轮候"
+#define EXTENT_WHOLE      "全部"
+#define EXTENT_PART       "部分"
+#define EXTENT_LABEL      "处置范围"
+#define TERM_REASON_KEY   "term_reason"
+#define TERM_REASON_LABEL "期限超过法定上限的理由"
 
-enum { PROPERTY_FORM_VALUE, PROPERTY_FORM_OUTCOME, PROPERTY_FORM_SAME, PROPERTY_FORMS };
+enum {
+    PROPERTY_FORM_VALUE,
+    PROPERTY_FORM_OUTCOME,
+    PROPERTY_FORM_RULING,
+    PROPERTY_FORM_FIRST,
+    PROPERTY_FORM_SAME,
+    PROPERTY_FORM_APART,
+    PROPERTY_FORMS
+};
 extern const struct manual_entry_form property_forms[PROPERTY_FORMS];
 bool manual_entry_form_is_about_property(const struct manual_entry_form *form);
 

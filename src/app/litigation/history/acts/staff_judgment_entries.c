@@ -18,7 +18,8 @@ static const char *const entry_texts[] = {
     "stops", "base", "delay_interest", "transfer", "after_instalments",
     "event", "title", "suit", "paper", "instance", "rate", "compound_rate", "rate_text", "day",
     "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on",
-    "operative", "credited", "runs", "papers_seen", "statement", "paper_reason"};
+    "operative", "credited", "runs", "papers_seen", "statement", "paper_reason", "source",
+    "source_thing", "one_limit"};
 // clang-format on
 static const char *const entry_lists[] = {"liable",     "accrues", "bases",    "periods",
                                           "priorities", "check",   "deducted", "placements"};
@@ -95,6 +96,7 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
                                   .amount = money_fen(json_member_money(stored, "amount")),
                                   .placements = json_object_get(stored, "placements"),
                                   .stored = stored};
+    const char              *one_limit;
     const struct {
         const char *key, **text;
     } texts[] = {{"record", &e.record},
@@ -109,9 +111,13 @@ struct judgment_entry judgment_entry_decode(const json_t *stored, struct memory_
                  {"papers_seen", &e.papers_seen},
                  {"statement", &e.statement},
                  {"paper_reason", &e.paper_reason},
+                 {"source", &e.source},
+                 {"source_thing", &e.source_thing},
+                 {"one_limit", &one_limit},
                  {"lead", &e.asset_lead}};
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         *texts[i].text = json_member_str(stored, texts[i].key);
+    e.has_one_limit = one_limit[0] != 0;
     while (e.kind > ENTRY_IS_OTHER && !json_member_is(stored, "event", events[e.kind])) e.kind--;
     if (e.kind == ENTRY_IS_AGREEMENT &&
         !dated_amounts_decode(json_object_get(stored, "instalments"), pool, &e.instalments))

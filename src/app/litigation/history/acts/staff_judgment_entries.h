@@ -30,6 +30,8 @@ enum deciding_court_instance {
 /* Records store these labels of the instances, so they must not be reworded. */
 extern const char *const court_instance_labels[];
 
+#define ONE_LIMIT_WORD "计入" /* Records store it. */
+
 enum judgment_entry_kind {
     ENTRY_IS_OTHER,
     ENTRY_IS_OPERATIVE_PART,
@@ -63,10 +65,14 @@ struct judgment_entry {
     int64_t                          amount; /* in fen */
     const char                      *party_name, *payment_channel, *voucher_no, *asset_lead;
     const char                      *transfer_record;
+    /* The identifiers of a payment's measure and thing (judged/payment_source.h). Earlier releases
+     * stored none. */
+    const char                      *source, *source_thing;
+    bool has_one_limit; /* The paper gives the payer's guarantee and this security one limit. */
     /* The terms of an 执行和解. The days are moved off rest days. */
-    struct dated_sums                instalments;
-    const char                      *after_instalments;
-    const json_t *placements; /* of a part or an ENTRY_IS_DEDUCTION; NULL in older ones */
+    struct dated_sums instalments;
+    const char       *after_instalments;
+    const json_t     *placements; /* of a part or an ENTRY_IS_DEDUCTION; NULL in older ones */
     enum deciding_court_instance instance;
     enum decision_document_kind  paper_kind;
     /* The next members are set for ENTRY_IS_OPERATIVE_PART only. */

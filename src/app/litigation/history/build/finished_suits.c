@@ -121,9 +121,8 @@ static enum gz_err ask_loans_of_case(struct other_loans *x, const struct suit_in
 
 static bool has_unreleased_freeze(const struct loan_history *h)
 {
-    const struct properties rows = case_property_rows(h);
-    POOL_EACH(row, rows)
-        if (row->freeze.end != FREEZE_ABSENT && row->freeze.end != FREEZE_END_RELEASED) return true;
+    POOL_EACH(f, case_property_list(h)->freezes)
+        if (f->end != FREEZE_END_RELEASED) return true;
     return false;
 }
 

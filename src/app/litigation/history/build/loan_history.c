@@ -8,6 +8,7 @@
 #include "app/litigation/history/build/shared_case.h"
 #include "app/litigation/history/debt/suit_fees.h"
 #include "app/litigation/history/doubts/entered_claim.h"
+#include "app/litigation/history/doubts/property_tasks.h"
 #include "app/litigation/history/doubts/record_checks.h"
 #include "app/litigation/history/doubts/stop_tasks.h"
 #include "app/litigation/history/gather/court_reported_appeal.h"
@@ -20,7 +21,6 @@
 #include "app/litigation/history/settle/agreed_repayment_plan.h"
 #include "app/litigation/history/settle/judgment_remainder.h"
 #include "app/litigation/history/settle/judgments.h"
-#include "app/litigation/history/settle/property_rows.h"
 #include "app/litigation/history/settle/suit_recovered_payment.h"
 #include "app/litigation/history/settle/suit_totals.h"
 #include "app/litigation/history/settle/unknown_cash.h"
@@ -104,8 +104,7 @@ static enum gz_err run_history_pass(const struct history_sources  *s,
     suit_fees_settle_undecided(h);
     unknown_cash_add_to_history(f, a, suit_settings_payments_since(l->settings), h);
     TRY(enforcement_agreement_follow(h));
-    case_property_finish(h);
-    TRY(enforcement_measure_expect_money(h));
+    TRY(property_tasks_add(h));
     TRY(debt_stop_finish_history(h));
     TRY(flag_payments_for_verification(f, q, a, h));
     TRY(entered_claim_check_all(h));

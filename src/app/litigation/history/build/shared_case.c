@@ -13,6 +13,8 @@
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/gather/property_entries.h"
+#include "app/litigation/history/settle/property_money.h"
 #include "app/record/entered_source.h"
 #include "litigation/import_source.h"
 
@@ -292,6 +294,15 @@ static int compare_loans(const void *a, const void *b)
     return x->id != y->id ? (x->id > y->id) - (x->id < y->id) : strcmp(x->reference, y->reference);
 }
 
+/* A payment's source, or the ruling on it, may be entered on another loan. */
+static void follow_sources(const struct shared_case *c, struct case_loan *loan,
+                           struct memory_pool *pool)
+{
+    if (loan->alone->property == NULL || loan->alone->property->payments.n == 0) return;
+    const struct property_list list = property_entries_of_case(c, loan, pool);
+    property_money_follow_sources(&list, loan->alone, loan->suit);
+}
+
 static enum gz_err read_case(struct case_reading *x)
 {
     struct shared_case *c = x->into;
@@ -305,6 +316,7 @@ static enum gz_err read_case(struct case_reading *x)
     if (c->steps.n > 0) qsort(c->steps.all, c->steps.n, sizeof *c->steps.all, compare_steps);
     POOL_EACH(loan, c->loans) {
         add_steps(c, loan, loan->suit, loan->alone);
+        follow_sources(c, loan, x->pool);
         if (c->lacks_a_loan) stop_for_missing_loan(loan, x->pool);
         stop_for_repeated_cost(c, loan, OWED_COURT_FEE, x->pool);
         stop_for_repeated_cost(c, loan, OWED_COSTS, x->pool);

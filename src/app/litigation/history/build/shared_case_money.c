@@ -9,6 +9,7 @@
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/settle/property_money.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/history/state/upgrade_mark.h"
 #include "litigation/judged/continued_claim.h"
@@ -85,7 +86,8 @@ static void reset_worksheet(struct loan_in_division *one)
     struct suit_in_history *suit = one->loan->suit;
     one->stopped_from = OWED_NEVER;
     POOL_EACH(stop, suit->judged.stops)
-        if (stop->cause != STOP_SAME_MONEY && !debt_stop_is_answered(suit, stop) &&
+        if (stop->cause != STOP_SAME_MONEY && stop->cause != STOP_SALE_UNRULED &&
+            !debt_stop_is_answered(suit, stop) &&
             days_since_1970_or_zero(stop->since) < one->stopped_from)
             one->stopped_from = days_since_1970_or_zero(stop->since);
     suit->judged.stops = (struct debt_stops){0};
@@ -157,17 +159,45 @@ static bool is_named_for_loan(const struct case_loan *loan, const struct receive
     return false;
 }
 
-/* A guarantor's money pays only what he answers for. */
-static enum payment_tie tie_to_loan(struct loan_in_division *one, const struct case_loan *source,
-                                    const struct received_payment *m)
+/* The owner of a thing that has brought money may be a party of another loan alone. */
+static const struct party_in_history *find_payer(const struct case_division    *x,
+                                                 const struct case_loan        *source,
+                                                 const struct received_payment *m)
 {
     const char *key = loan_history_find_party_key(source->alone, bytes_str(m->payer));
-    one->payer =
-        key == NULL ? NULL : find_liable(one->loan, loan_history_party_by_key(source->alone, key));
-    if (one->loan == source) return is_named_for_loan(source, m) ? TIE_NAMED : TIE_SAME_DEBTOR;
+    if (key != NULL) return loan_history_party_by_key(source->alone, key);
+    POOL_EACH(one, *x) {
+        key = loan_history_find_party_key(one->loan->alone, bytes_str(m->payer));
+        if (key != NULL && m->source != NULL && m->source[0] != 0)
+            return loan_history_party_by_key(one->loan->alone, key);
+    }
+    return NULL;
+}
+
+/* A guarantor's money pays only what he answers for. A security's proceeds go first to the loans
+ * that it secures. LAW 拍卖变卖规定#28 */
+static enum payment_tie tie_to_loan(const struct case_division *x, struct loan_in_division *one,
+                                    const struct case_loan        *source,
+                                    const struct received_payment *m)
+{
+    const struct party_in_history *payer = find_payer(x, source, m);
+    one->payer = payer == NULL ? NULL : find_liable(one->loan, payer);
+    if (property_money_is_from_security(m, one->loan->alone->id)) return TIE_NAMED;
+    if (one->loan == source) {
+        if (payer != NULL &&
+            loan_history_find_party_key(source->alone, bytes_str(m->payer)) == NULL)
+            return TIE_NONE;
+        return m->secured_loans.n == 0 && is_named_for_loan(source, m) ? TIE_NAMED
+                                                                       : TIE_SAME_DEBTOR;
+    }
     if (one->loan->suit->part == NULL) return TIE_OTHER_DEBTOR; /* Nobody knows who is liable. */
-    if (key != NULL) return one->payer != NULL ? TIE_SAME_DEBTOR : TIE_NONE;
+    if (payer != NULL) return one->payer != NULL ? TIE_SAME_DEBTOR : TIE_NONE;
     return have_common_debtor(source, one->loan) ? TIE_SAME_DEBTOR : TIE_OTHER_DEBTOR;
+}
+
+static bool is_outside_limit(const struct loan_in_division *one, const struct received_payment *m)
+{
+    return !m->has_one_limit && property_money_is_from_security(m, one->loan->alone->id);
 }
 
 static int64_t yearly_rate_on(const struct judgment_debt_terms *t, int32_t day)
@@ -198,8 +228,10 @@ static enum gz_err measure_debt(struct loan_in_division *one, const struct recei
     if (suit->part == NULL || day == 0) return GZ_OK;
     while (terms->restarts.n > 0 && terms->restarts.all[terms->restarts.n - 1].day >= day)
         terms->restarts.n--;
+    const bool is_limited = one->payer != NULL && (one->payer->liability == LIABLE_COLLATERAL ||
+                                                   !is_outside_limit(one, m));
     const struct debt_suit_and_party_filter scope = {suit->reference,
-                                                     one->payer == NULL ? NULL : one->payer->key};
+                                                     is_limited ? one->payer->key : NULL};
     const enum gz_err e = loan_debt_on_day(one->loan->alone, scope, date_of_days(day), &debt);
     out->yearly_rate = yearly_rate_on(terms, day);
     terms->restarts.n = restarts_n;
@@ -307,7 +339,7 @@ static struct received_payment share_of_loan(const struct case_division   *x,
     m.place = place_on_other_loan(&m);
     m.has_scan = false;
     m.principal = 0;
-    m.target = (struct payment_target){0};
+    m.target = (struct payment_target){.is_outside_limit = is_outside_limit(one, &m)};
     m.not_duplicate_record = "";
     m.payer = one->payer == NULL
                   ? ""
@@ -333,7 +365,7 @@ static enum gz_err divide_payment(struct case_division *x, const struct received
     elsewhere.place = place_on_other_loan(m);
     for (size_t i = 0; i < x->n; i++) {
         x->debts[i] =
-            (struct competing_debt){.tie = tie_to_loan(&x->all[i], x->all[p.source].loan, m)};
+            (struct competing_debt){.tie = tie_to_loan(x, &x->all[i], x->all[p.source].loan, m)};
         if (upgrade_mark_is_paid(&x->all[i].loan->suit->upgrade))
             set_marked_share_aside(&x->all[i], &p);
         else TRY(measure_debt(&x->all[i], i == p.source ? m : &elsewhere, &x->debts[i]));

@@ -53,22 +53,50 @@ static const struct json_field_to_member_mapping party_members[] = {
 static const struct json_field_to_member_mapping asset_members[] = {
     OWN(frozen_asset_label, key, TEXT), OWN(frozen_asset_label, name, TEXT), {0}};
 static const struct json_field_to_member_mapping property_members[] = {
-    OWN(property, key, TEXT),
+    OWN(property, id, TEXT),
     OWN(property, name, TEXT),
     OWN(property, owners, TEXT),
+    OWN(property, loan, TEXT),
     OWN(property, security, SMALL),
+    OWN(property, kind, CHOICE),
     OWN(property, is_undescribed, FLAG),
     OWN(property, is_lead, FLAG),
-    OWN(property, freeze.end, SMALL),
-    OWN(property, freeze.until, DATE),
-    OWN(property, freeze.key, TEXT),
-    OWN(property, freeze.suit, TEXT),
-    OWN(property, freeze.word, TEXT),
     OWN(property, auction, SMALL),
     OWN(property, auction_on, DATE),
     OWN(property, value_fen, NUMBER),
+    OWN(property, price_fen, NUMBER),
     OWN(property, cash_fen, NUMBER),
     OWN(property, in_kind_fen, NUMBER),
+    {0}};
+static const struct json_field_to_member_mapping freeze_members[] = {
+    OWN(property_freeze, id, TEXT),
+    OWN(property_freeze, key, TEXT),
+    OWN(property_freeze, loan, TEXT),
+    OWN(property_freeze, suit, TEXT),
+    OWN(property_freeze, name, TEXT),
+    OWN(property_freeze, row, SMALL),
+    OWN(property_freeze, end, SMALL),
+    OWN(property_freeze, since, DATE),
+    OWN(property_freeze, until, DATE),
+    OWN(property_freeze, careful, DATE),
+    OWN(property_freeze, kind, CHOICE),
+    OWN(property_freeze, is_waiting, FLAG),
+    {0}};
+static const struct json_field_to_member_mapping measure_members[] = {
+    OWN(property_measure, id, TEXT),
+    OWN(property_measure, loan, TEXT),
+    OWN(property_measure, suit, TEXT),
+    OWN(property_measure, record, TEXT),
+    OWN(property_measure, party, TEXT),
+    OWN(property_measure, row, SMALL),
+    OWN(property_measure, kind, CHOICE),
+    OWN(property_measure, result, SMALL),
+    OWN(property_measure, on, DATE),
+    OWN(property_measure, until, DATE),
+    OWN(property_measure, ended_on, DATE),
+    OWN(property_measure, ruled_on, DATE),
+    OWN(property_measure, lifted_on, DATE),
+    OWN(property_measure, is_stored, FLAG),
     {0}};
 static const struct json_field_to_member_mapping note_members[] = {
     OWN(loan_note_in_history, key, TEXT),
@@ -206,6 +234,16 @@ static const struct json_field_to_member_mapping adjustment_members[] = {
         (failed) |= json_object_set_new(json, #list, items);                                       \
     }
 
+static json_t *encode_property(const struct property_list *list)
+{
+    DEFER(json_unref) json_t *json = json_object();
+    int                       failed = 0;
+    ENCODE_LIST(list, rows, property_members, json, failed);
+    ENCODE_LIST(list, freezes, freeze_members, json, failed);
+    ENCODE_LIST(list, measures, measure_members, json, failed);
+    return failed == 0 ? json_incref(json) : NULL;
+}
+
 static json_t *encode_suit(const struct suit_in_history *s)
 {
     DEFER(json_unref) json_t *json = json_pack("{s:O*}", "judged", s->judgment_json);
@@ -249,7 +287,8 @@ json_t *loan_history_encode(const struct loan_history *h)
 #undef APPEND
     ENCODE_LIST(h, unsued_falls, payment_members, json, failed);
     ENCODE_LIST(h, unsued_receipts, receipt_members, json, failed);
-    if (h->property != NULL) ENCODE_LIST(h->property, rows, property_members, json, failed);
+    if (h->property != NULL)
+        failed |= json_object_set_new(json, "property", encode_property(&h->property->list));
     POOL_EACH(s, h->suits)
         failed |= json_object_set_new(json_object_get(json, "suits"), s->reference, encode_suit(s));
     return failed == 0 ? json_incref(json) : NULL;
@@ -276,6 +315,14 @@ static void decode_events(const json_t *list, struct loan_event_list *out)
         decode_json_into_mapped_members(table, encoded, &(h)->pool, &item);                        \
         POOL_APPEND(&(h)->pool, (of)->list, &item);                                                \
     }
+
+static void decode_property(const json_t *cached, struct loan_history *h)
+{
+    if (cached == NULL || case_property_open(h) == NULL) return;
+    DECODE_LIST(h, &h->property->list, rows, property_members, cached);
+    DECODE_LIST(h, &h->property->list, freezes, freeze_members, cached);
+    DECODE_LIST(h, &h->property->list, measures, measure_members, cached);
+}
 
 static void decode_cached_suit(const json_t *cached, struct loan_history *h,
                                struct suit_in_history *suit)
@@ -321,9 +368,7 @@ enum gz_err loan_history_decode(const json_t *json, struct loan_history **out)
     DECODE_LIST(h, h, parties, party_members, json);
     loan_history_label_parties(h);
     DECODE_LIST(h, h, things, asset_members, json);
-    struct case_property property = {0};
-    DECODE_LIST(h, &property, rows, property_members, json);
-    if (property.rows.n > 0 && case_property_open(h) != NULL) *h->property = property;
+    decode_property(json_object_get(json, "property"), h);
     DECODE_LIST(h, h, checks, check_members, json);
     DECODE_LIST(h, h, notes, note_members, json);
     DECODE_LIST(h, h, unsued_falls, payment_members, json);
@@ -446,7 +491,8 @@ enum gz_err loan_history_outline(const struct loan_history *whole, struct loan_h
     COPY_LIST(whole, h, parties, party_members, &h->pool);
     loan_history_label_parties(h);
     if (whole->property != NULL && case_property_open(h) != NULL) {
-        COPY_LIST(whole->property, h->property, rows, property_members, &h->pool);
+        COPY_LIST(whole->property, h->property, list.rows, property_members, &h->pool);
+        COPY_LIST(whole->property, h->property, list.freezes, freeze_members, &h->pool);
     }
     COPY_LIST(whole, h, checks, check_members, &h->pool);
     COPY_LIST(whole, h, unsued_falls, payment_members, &h->pool);

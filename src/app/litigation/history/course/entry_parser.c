@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "app/form/input_form.h"
-#include "app/litigation/history/course/enforcement_measure.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/history/state/member_json.h"

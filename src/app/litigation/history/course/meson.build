@@ -8,6 +8,7 @@ app_sources += files(
   'operative_part_from_court.c',
   'paper_doubts.c',
   'presumed_effect.c',
+  'property_fields.c',
   'received_decision.c',
   'suit_decision.c',
   'suit_progress.c',

@@ -279,6 +279,14 @@ static void apply_principal_liability_cap(const struct operative_part *part, str
     d->liability_cap = d->liability_cap_left = 0;
 }
 
+/* A guarantor who has also mortgaged or pledged a thing has given two securities, and his limit is
+ * that of the guarantee. LAW 担保解释#15 */
+static bool counts_against_limit(const struct liable_party   *payer,
+                                 const struct payment_target *paid)
+{
+    return !paid->is_outside_limit || payer->liability == LIABLE_COLLATERAL;
+}
+
 /* Returns what the party, and all who share his limit, have paid. Payments that the judgment has
  * already deducted do not count against the limit a second time. */
 static int64_t paid_under_limit(const struct suit_in_history *suit,
@@ -290,6 +298,7 @@ static int64_t paid_under_limit(const struct suit_in_history *suit,
         const struct liable_party *payer =
             find_liable_party(suit->part, loan_event_text_as_c_string(suit->judged.payers.all[i]));
         if (payer != NULL && operative_part_shares_limit(suit->part, party, payer) &&
+            counts_against_limit(payer, &suit->judged.targets.all[i]) &&
             paid.day <= date_to_days(day))
             sum += paid.amount;
     }

@@ -144,6 +144,9 @@ static struct received_payment received_payment_from_transfer(const struct judgm
                                      .seized_on = e->seized_on,
                                      .is_in_kind = strcmp(e->payment_channel, PAID_IN_KIND) == 0,
                                      .measure_record = e->related_record,
+                                     .source = e->source,
+                                     .source_thing = e->source_thing,
+                                     .has_one_limit = e->has_one_limit,
                                      .not_duplicate_record = ""};
 }
 
@@ -278,6 +281,9 @@ json_t *received_payment_list_cache(struct received_payment_list list)
         const struct payment_target *t = &list.all[i].target;
         if (json_put(json_array_get(rows, i), "place", json_integer(list.all[i].place)) != GZ_OK)
             return NULL;
+        if (t->is_outside_limit &&
+            json_put(json_array_get(rows, i), "outside_limit", json_true()) != GZ_OK)
+            return NULL;
         if (t->note != NULL && json_put(json_array_get(rows, i), "target",
                                         json_pack("[sIIII]", t->note, (json_int_t)t->principal,
                                                   (json_int_t)t->interest, (json_int_t)t->penalty,
@@ -290,17 +296,17 @@ json_t *received_payment_list_cache(struct received_payment_list list)
 struct received_payment received_payment_restore(const json_t *row)
 {
     const json_t *t = json_object_get(row, "target");
-    return (struct received_payment){json_member_date(row, "on"),
-                                     money_fen(json_member_money(row, "amount")),
-                                     .payer = json_member_str(row, "by"),
-                                     .seized_on = json_member_date(row, "seized_on"),
-                                     .booked_on = json_member_date(row, "booked_on"),
-                                     .place = (enum payment_place)json_member_int(row, "place"),
-                                     .target = {json_string_value(json_array_get(t, 0)),
-                                                json_integer_value(json_array_get(t, 1)),
-                                                json_integer_value(json_array_get(t, 2)),
-                                                json_integer_value(json_array_get(t, 3)),
-                                                json_integer_value(json_array_get(t, 4))}};
+    return (struct received_payment){
+        json_member_date(row, "on"),
+        money_fen(json_member_money(row, "amount")),
+        .payer = json_member_str(row, "by"),
+        .seized_on = json_member_date(row, "seized_on"),
+        .booked_on = json_member_date(row, "booked_on"),
+        .place = (enum payment_place)json_member_int(row, "place"),
+        .target = {
+            json_string_value(json_array_get(t, 0)), json_integer_value(json_array_get(t, 1)),
+            json_integer_value(json_array_get(t, 2)), json_integer_value(json_array_get(t, 3)),
+            json_integer_value(json_array_get(t, 4)), json_member_bool(row, "outside_limit")}};
 }
 
 /* Money in a balance has reduced the debt before that balance replaced it. */

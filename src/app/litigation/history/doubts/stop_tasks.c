@@ -185,37 +185,3 @@ enum gz_err enforcement_agreement_follow(struct loan_history *h)
     }
     return GZ_OK;
 }
-
-static enum gz_err expect_money(struct loan_history *h, const struct suit_in_history *suit,
-                                const struct loan_event *e)
-{
-    DEFER(buf_fini) struct buf text = {0};
-    const struct date          from = enforcement_measure_first_day_of_proceeds(e);
-    if (date_to_days(from) > date_to_days(h->day)) {
-        if (h->look_again.year == 0 || date_to_days(from) < date_to_days(h->look_again))
-            h->look_again = from;
-        return GZ_OK;
-    }
-    TRY(buf_add_all(&text, date_in_chinese(from).text, enforcement_measure_label(e),
-                    "的款项尚未登记。"));
-    discrepancy_add_to_history(
-        h, (struct discrepancy_to_verify){CHECK_MONEY_EXPECTED, suit->reference, "", .since = from},
-        buf_bytes(&text));
-    return GZ_OK;
-}
-
-enum gz_err enforcement_measure_expect_money(struct loan_history *h)
-{
-    POOL_EACH(suit, h->suits) {
-        if (h->enforcement_steps.n == 0 || suit->judgment_json == NULL || suit->paid_on.year != 0 ||
-            suit_enforcement_completed_event(h, suit->reference) != NULL)
-            continue;
-        const bool *has_brought = find_fruitful_measures(h, suit);
-        if (has_brought == NULL) return GZ_MEMORY;
-        POOL_EACH(e, h->enforcement_steps)
-            if (enforcement_measure_is_of(suit, e) && !has_brought[e - h->enforcement_steps.all] &&
-                enforcement_measure_should_bring_money(h, e))
-                TRY(expect_money(h, suit, e));
-    }
-    return GZ_OK;
-}

@@ -1,4 +1,4 @@
-/* Adds the tasks about stops, balances, agreements and money that has not arrived. */
+/* Adds the tasks about stops, balances and agreements. */
 #pragma once
 #include "app/litigation/history/state/history.h"
 
@@ -9,6 +9,3 @@ enum gz_err debt_stop_finish_history(struct loan_history *h);
 /* Adds the stops and tasks that follow from each suit's agreement, once h->plan has had its
  * effects. */
 enum gz_err enforcement_agreement_follow(struct loan_history *h);
-
-/* Adds a task for each measure whose money has not arrived to an otherwise complete history. */
-enum gz_err enforcement_measure_expect_money(struct loan_history *h);

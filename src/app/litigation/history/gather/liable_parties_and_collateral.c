@@ -1,7 +1,7 @@
 #include "app/litigation/history/gather/liable_parties_and_collateral.h"
 
 #include "app/litigation/history/acts/loan_sources.h"
-#include "app/litigation/history/gather/property_sources.h"
+#include "app/litigation/history/gather/property_entries.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
@@ -228,7 +228,7 @@ static bool can_expire(const struct loan_security *s)
 static enum gz_err add_security(const struct party_and_collateral_collector *x,
                                 const struct loan_security                  *s)
 {
-    case_property_add_security(x->history, s);
+    property_entries_add_security(x->history, s);
     if (loan_security_may_be_guarantee(s)) add_undescribed_guarantee(x, bytes_str(s->owners));
     if (s->state == SECURITY_MISTAKEN || !can_expire(s)) return GZ_OK;
     if (s->details == NULL) return add_undescribed_mortgage(x, bytes_str(s->owners));

@@ -12,7 +12,7 @@
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/gather/docket_to_history_events.h"
 #include "app/litigation/history/gather/fee_entries.h"
-#include "app/litigation/history/gather/property_sources.h"
+#include "app/litigation/history/gather/property_entries.h"
 #include "app/litigation/history/state/member_json.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "base/beijing.h"
@@ -331,8 +331,11 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
         const bool waits = e->state == ENTERED_AWAITS_REVIEW;
         if ((!waits && e->state != ENTERED_IN_FORCE) || is_court_fee_entry(e)) continue;
         if (entered_service_is_publication(e->kind, e->field_values)) continue;
+        /* The case's list gives the events of the freezes. */
+        if (manual_entry_form_is_about_property(e->form) ||
+            (ON_KIND(e->kind) & (ON(PRESERVED) | ON(RELEASED))) != 0)
+            continue;
         if (e->review != REVIEW_NONE) add_reviewer_answer_to_history(e, history);
-        else if (manual_entry_form_is_about_property(e->form)) case_property_add_entry(history, e);
         else if (manual_entry_moves_fee(e) && !waits) apply_fee_move(e, history);
         else if (e->requested_record == NULL) TRY(add_manual_entry_to_history(e, history));
         else if (waits) history->unreviewed_on = e->on;
@@ -342,6 +345,7 @@ enum gz_err manual_entries_add_to_history(struct db *db, const struct loan_facts
         if (e->state == ENTERED_IN_FORCE &&
             entered_service_is_publication(e->kind, e->field_values))
             TRY(add_manual_entry_to_history(e, history));
+    TRY(property_entries_add_manual(history, &entries));
     unknown_days_place_events(history);
     TRY(presumed_effect_judge_all(f, &entries, history));
     hearing_order_place_undated(f, history);

@@ -5,7 +5,9 @@ app_sources += files(
   'fee_entries.c',
   'liable_parties_and_collateral.c',
   'manual_loan_events.c',
+  'property_entries.c',
   'property_sources.c',
   'record_events.c',
+  'stored_things.c',
   'suit_details.c',
 )

@@ -11,12 +11,14 @@
 #include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/debt/suit_fees.h"
 #include "app/litigation/history/gather/docket_date_conflicts.h"
+#include "app/litigation/history/gather/property_entries.h"
 #include "app/litigation/history/settle/judged_contract.h"
 #include "app/litigation/history/settle/judgment_remainder.h"
 #include "app/litigation/history/settle/money_doubts.h"
 #include "app/litigation/history/settle/open_stops.h"
 #include "app/litigation/history/settle/paper_stops.h"
 #include "app/litigation/history/settle/payment_places.h"
+#include "app/litigation/history/settle/property_money.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "host/json_type_conversions.h"
 #include "litigation/suit_field_schema.h"
@@ -423,16 +425,19 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
                                      const struct loan_calc_result *calculation,
                                      struct loan_history           *history)
 {
+    POOL_EACH(suit, history->suits) decode_judgment_entries(suit, &history->pool);
+    property_entries_finish(history);
+    property_money_add_named(history);
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
         if (suit->judgment_json == NULL) continue;
-        decode_judgment_entries(suit, &history->pool);
         TRY(confirmed_balance_note_undecided(f, suit));
         decision_paper_name_note_unstated(f, suit);
         later_papers_add_entered(history, suit);
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);
         suit_collect_received_money(&loan, suit, &history->pool);
+        property_money_follow_sources(case_property_list(history), history, suit);
         shared_case_set_payments(history, suit);
     }
     /* One suit's payments depend on the transfers of later suits, so those are collected first. */
@@ -460,8 +465,10 @@ enum gz_err judgments_add_to_history(const struct litigation_context *l, const s
             TRY(paper_doubts_stop_sum(l, history, suit));
         }
         TRY(compare_staff_and_court_operative_parts(history, suit));
+        property_money_add_stored(history, suit);
         if (suit->part != NULL) {
             later_papers_stop_sum(history, suit);
+            property_money_add_stops(history, suit);
             enforcement_measure_add_stops(f, history, suit);
             unknown_days_stop_sum(history, suit);
             const struct suit_repayment_filter loan =

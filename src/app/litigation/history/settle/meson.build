@@ -8,7 +8,7 @@ app_sources += files(
   'open_stops.c',
   'paper_stops.c',
   'payment_places.c',
-  'property_rows.c',
+  'property_money.c',
   'suit_recovered_payment.c',
   'suit_totals.c',
   'unknown_cash.c',

@@ -119,36 +119,9 @@ static struct bytes recorded_with_measure(const struct loan_facts *f,
     return voucher_recorded(&f->rows.records[i], bytes_str(field));
 }
 
-bool enforcement_measure_is_of(const struct suit_in_history *suit, const struct loan_event *e)
+static bool is_measure_of(const struct suit_in_history *suit, const struct loan_event *e)
 {
     return e->kind == EVENT_MEASURE && bytes_equal_c_string(e->suit, suit->reference);
-}
-
-static const struct loan_event *measure_named_by(const struct loan_history     *h,
-                                                 const struct received_payment *m)
-{
-    POOL_EACH(e, h->enforcement_steps)
-        if (m->is_in_kind && strcmp(e->record, m->measure_record) == 0) return e;
-    return NULL;
-}
-
-const bool *find_fruitful_measures(struct loan_history *h, const struct suit_in_history *suit)
-{
-    const struct loan_event *steps = h->enforcement_steps.all;
-    bool *has_brought = pool_alloc(&h->pool, h->enforcement_steps.n * sizeof *has_brought);
-    if (has_brought == NULL) return NULL;
-    POOL_EACH(m, suit->received_payments)
-        if (measure_named_by(h, m) != NULL) has_brought[measure_named_by(h, m) - steps] = true;
-    POOL_EACH(m, suit->received_payments) {
-        const struct loan_event *last = NULL;
-        POOL_EACH(e, h->enforcement_steps)
-            if (enforcement_measure_is_of(suit, e) && !has_brought[e - steps] &&
-                enforcement_measure_may_bring(h, e, m) &&
-                (last == NULL || date_to_days(e->on) > date_to_days(last->on)))
-                last = e;
-        if (last != NULL && measure_named_by(h, m) == NULL) has_brought[last - steps] = true;
-    }
-    return has_brought;
 }
 
 /* LAW 法释〔2014〕8号#3
@@ -177,9 +150,8 @@ static void stop_for_stay(const struct loan_facts *f, struct loan_history *h,
 void enforcement_measure_add_stops(const struct loan_facts *f, struct loan_history *h,
                                    struct suit_in_history *suit)
 {
-    const bool *has_brought = h->enforcement_steps.n == 0 ? NULL : find_fruitful_measures(h, suit);
     POOL_EACH(e, h->enforcement_steps) {
-        if (has_brought == NULL || !enforcement_measure_is_of(suit, e)) continue;
+        if (!is_measure_of(suit, e)) continue;
         if (e->choice == MEASURE_STAY) stop_for_stay(f, h, suit, e);
         const struct loan_event *end = enforcement_measure_lifting(h, e);
         if (e->choice == MEASURE_AGREEMENT && end == NULL &&
@@ -187,19 +159,6 @@ void enforcement_measure_add_stops(const struct loan_facts *f, struct loan_histo
             debt_stop_add(h, suit,
                           (struct debt_stop){STOP_AGREEMENT, e->on, e->record,
                                              "仅与担保人达成的和解须人工核算。"});
-        if (e->choice != MEASURE_IN_KIND) continue;
-        const bool  has_value = has_brought[e - h->enforcement_steps.all];
-        const char *key = loan_event_text_as_c_string(e->asset),
-                   *name = loan_history_asset_name(h, key);
-        if (end == NULL && !has_value)
-            debt_stop_add(
-                h, suit,
-                (struct debt_stop){STOP_IN_KIND, e->on, e->record, name[0] != 0 ? name : key});
-        if (end != NULL && has_value)
-            debt_stop_add(
-                h, suit,
-                (struct debt_stop){STOP_MEASURE_LIFTED, end->on, end->record,
-                                   .detail = "不再以物抵债的，请在“案件动态”中撤销抵债金额。"});
     }
 }
 

@@ -11,14 +11,7 @@ enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_history
  * must have its operative part and payments. */
 enum gz_err debt_stop_resolve_all(struct loan_history *h, struct suit_in_history *suit);
 
-bool enforcement_measure_is_of(const struct suit_in_history *suit, const struct loan_event *e);
-
-/* Returns for each enforcement step whether it has brought a recovery; NULL if out of memory. A
- * recovery answers one measure: the one for which it was entered, or else the last that fits. */
-const bool *find_fruitful_measures(struct loan_history *h, const struct suit_in_history *suit);
-
-/* Stops the sum for stays, property without a value, and an agreement with a guarantor alone. The
- * suit must have its payments. */
+/* Stops the sum for stays, and for an agreement with a guarantor alone. */
 void enforcement_measure_add_stops(const struct loan_facts *f, struct loan_history *h,
                                    struct suit_in_history *suit);
 

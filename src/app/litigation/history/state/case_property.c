@@ -1,47 +1,34 @@
 #include "app/litigation/history/state/case_property.h"
 
-/* --- questions -------------------------------------------------------------------------------- */
+#include <string.h>
+
+const struct property_list *case_property_list(const struct loan_history *h)
+{
+    static const struct property_list empty;
+    return h->property == NULL ? &empty : &h->property->list;
+}
 
 struct properties case_property_rows(const struct loan_history *h)
 {
-    return h->property == NULL ? (struct properties){0} : h->property->rows;
+    return case_property_list(h)->rows;
 }
 
-struct property *case_property_find_row(struct properties rows, const char *key)
+bool case_property_is_own(const struct loan_history *h, const char *loan)
 {
-    POOL_EACH(row, rows)
-        if (identifier_list_contains(row->keys, bytes_str(key))) return row;
-    return NULL;
+    return strcmp(h->id, loan) == 0;
 }
 
-const struct property *case_property_find(const struct loan_history *h, const char *key)
+const struct property_freeze *case_property_freeze(const struct loan_history *h, const char *key)
 {
-    return case_property_find_row(case_property_rows(h), key);
+    return property_freeze_by_key(case_property_list(h), h->id, key);
 }
 
-enum freeze_state property_freeze_state(const struct property *p, struct date day)
+const struct suit_in_history *case_property_suit_of(const struct loan_history     *h,
+                                                    const struct property_measure *m)
 {
-    if (p->freeze.end == FREEZE_ABSENT) return FREEZE_NONE;
-    if (p->freeze.end == FREEZE_END_RELEASED) return FREEZE_RELEASED;
-    return date_is_known(p->freeze.until) && date_to_days(p->freeze.until) < date_to_days(day)
-               ? FREEZE_LAPSED
-               : FREEZE_STANDS;
+    return m->suit[0] != 0 || h->suits.n == 0 ? loan_history_suit_by_reference(h, m->suit)
+                                              : &h->suits.all[h->suits.n - 1];
 }
-
-const char *property_security_label(const struct property *p)
-{
-    static const char *const labels[] = {"", "抵押物", "质押财产", "担保物"};
-    return (size_t)p->security < COUNT_OF(labels) ? labels[p->security] : "";
-}
-
-const char *property_auction_label(const struct property *p)
-{
-    static const char *const labels[] = {"",           "已评估", "已挂拍", "变卖中",
-                                         "流拍或撤回", "流拍",   "已成交", "以物抵债"};
-    return (size_t)p->auction < COUNT_OF(labels) ? labels[p->auction] : "";
-}
-
-/* --- what each source says of a thing --------------------------------------------------------- */
 
 struct case_property *case_property_open(struct loan_history *h)
 {

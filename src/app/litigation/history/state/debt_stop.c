@@ -21,6 +21,7 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_WAIVER_CHANGED] = {"waiver_changed", "已扣除的减免又经更正或冲正"},
     [STOP_BOOKS] = {"books", "账面余额减少，回款未登记"},
     [STOP_IN_KIND] = {"in_kind", "以物抵债的金额未登记"},
+    [STOP_SALE_UNRULED] = {"sale_unruled", "成交裁定未登记"},
     [STOP_AGREEMENT] = {"agreement", "执行和解的条款未登记"},
     [STOP_AGREEMENT_LATE] = {"agreement_late", "执行和解已付清，但有迟延"},
     [STOP_STAY] = {"stay", "因再审或审查中止执行"},

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/history/state/case_property.h"
 #include "base/text.h"
 #include "litigation/loan/loan_remainder.h"
 
@@ -101,7 +102,8 @@ const char *loan_history_asset_name(const struct loan_history *h, const char *ke
 {
     POOL_EACH(asset, h->things)
         if (strcmp(asset->key, key) == 0) return asset->name;
-    return "";
+    const struct property_freeze *freeze = case_property_freeze(h, key);
+    return freeze == NULL ? "" : freeze->name;
 }
 
 struct note_asset_or_party_key note_asset_or_party_key_from_name(struct bytes text)

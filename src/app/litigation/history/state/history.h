@@ -38,6 +38,8 @@ enum discrepancy_kind {
     CHECK_EARLY_SERVICE, /* a publication leaves the effect in doubt, and there is no sum to stop */
     CHECK_CLAIM_PAID,    /* entered_claim.h */
     CHECK_CLAIM_FELL,    /* entered_claim.h; its record is the newest balance */
+    CHECK_SALE_OPEN,     /* The result of an auction, or the ruling on a sale, is not entered. */
+    CHECK_OLD_PROPERTY,  /* A stored freeze or payment may be wrong. */
 };
 /* One discrepancy or manual entry that a person must verify. An absent text is "". */
 struct discrepancy_to_verify {

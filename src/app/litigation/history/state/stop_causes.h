@@ -35,6 +35,7 @@ enum debt_stop_cause {
     STOP_SERVICE_ENDED = 29, /* no source system reports repayments any more */
     STOP_DEDUCTION_UNSTATED = 30, /* a payment has no place (payment_places.h) */
     STOP_RATE_UNSTATED = 32,      /* own periods leave several rates to the contract */
+    STOP_SALE_UNRULED = 33,       /* money has come from a sale whose ruling is not entered */
     STOP_CAUSES
 };
 

@@ -47,6 +47,10 @@ struct received_payment {
     struct date                  booked_on; /* a matching repayment's earlier day */
     bool                         is_in_kind;
     const char                  *measure_record; /* the 以物抵债 for which this value was entered */
+    /* What its source says (settle/property_money.h). A stored transfer has none. */
+    const char                  *source, *source_thing;
+    struct identifier_list       secured_loans; /* of the security that has brought it */
+    bool                         has_one_limit, lacks_ruling;
     /* The three fields below are set only for a repayment from the bank's books. */
     /* The fen of the repayment that the bank's books applied to principal. */
     int64_t                      principal;

@@ -9,12 +9,18 @@
 #include "host/json_type_conversions.h"
 #include "litigation/security_wording.h"
 
+static const struct property_freeze *freeze_of(const struct motion_builder *loan,
+                                               const struct property       *p)
+{
+    return property_main_freeze(case_property_list(loan->context->history), p, loan->day);
+}
+
 /* A court may have released a thing because it is exempt or another's, so that alone is no lead. */
-static bool is_worth_naming(const struct property *p, struct date day)
+static bool is_worth_naming(const struct motion_builder *loan, const struct property *p)
 {
     if (property_is_gone(p)) return false;
-    return property_freeze_state(p, day) != FREEZE_RELEASED || p->security != PROPERTY_UNSECURED ||
-           date_is_known(p->lead_on);
+    return property_freeze_state(freeze_of(loan, p), loan->day) != FREEZE_RELEASED ||
+           p->security != PROPERTY_UNSECURED || date_is_known(p->lead_on);
 }
 
 static bool is_liable(const struct motion_builder *loan, struct bytes name)
@@ -48,22 +54,25 @@ static enum gz_err name_liable_owners(const struct motion_builder *loan, const s
 static bool belongs_to_stranger(const struct motion_builder *loan, const struct property *p)
 {
     DEFER(wiped_buf_fini) struct buf owners = {0};
-    return p->owners[0] != 0 && property_freeze_state(p, loan->day) != FREEZE_STANDS &&
+    return p->owners[0] != 0 &&
+           property_freeze_state(freeze_of(loan, p), loan->day) != FREEZE_STANDS &&
            name_liable_owners(loan, p, &owners) == GZ_OK && owners.n == 0;
 }
 
 static enum gz_err describe_freeze(const struct motion_builder *loan, const struct property *p,
                                    struct buf *out)
 {
-    const struct property_freeze         *f = &p->freeze;
+    const struct property_freeze         *f = freeze_of(loan, p);
     const struct formatted_amount_or_date until = date_is_known(f->until)
                                                       ? format_date_for_display(f->until)
                                                       : (struct formatted_amount_or_date){""};
-    const bool                            is_of_other_suit =
-        f->suit[0] != 0 && strcmp(f->suit, loan->context->suit->reference) != 0;
-    if (property_freeze_state(p, loan->day) == FREEZE_LAPSED)
-        return buf_add_all(out, "原", f->word, "期限已届满");
-    TRY(buf_add_all(out, is_of_other_suit ? "另案已" : "已", f->word));
+    const bool is_of_other_suit = case_property_is_own(loan->context->history, f->loan) &&
+                                  f->suit[0] != 0 &&
+                                  strcmp(f->suit, loan->context->suit->reference) != 0;
+    if (property_freeze_state(freeze_of(loan, p), loan->day) == FREEZE_LAPSED)
+        return buf_add_all(out, "原", property_freeze_word(f->kind, f->name), "期限已届满");
+    TRY(buf_add_all(out, is_of_other_suit ? "另案已" : "已",
+                    property_freeze_word(f->kind, f->name)));
     if (f->end == FREEZE_END_UNKNOWN) return buf_add_str(out, "，到期日不详");
     return buf_add_all(out, f->end == FREEZE_END_STATED ? "，期限至" : "，期限最长至", until.text);
 }
@@ -71,7 +80,7 @@ static enum gz_err describe_freeze(const struct motion_builder *loan, const stru
 static enum gz_err describe_rights(const struct motion_builder *loan, const struct property *p,
                                    struct buf *out)
 {
-    const enum freeze_state state = property_freeze_state(p, loan->day);
+    const enum freeze_state state = property_freeze_state(freeze_of(loan, p), loan->day);
     if (p->security != PROPERTY_UNSECURED && !p->is_undescribed)
         TRY(buf_add_all(out, "合同约定的", property_security_label(p)));
     if (state != FREEZE_STANDS && state != FREEZE_LAPSED) return GZ_OK;
@@ -109,7 +118,7 @@ enum gz_err enforcement_property_add_loan(struct motion_builder       *d,
     if (d->kind_data == NULL) d->kind_data = json_array();
     POOL_EACH(p, rows) {
         DEFER(wiped_buf_fini) struct buf line = {0};
-        if (!is_worth_naming(p, loan->day) || belongs_to_stranger(loan, p)) continue;
+        if (!is_worth_naming(loan, p) || belongs_to_stranger(loan, p)) continue;
         TRY(describe_thing(loan, p, &line));
         TRY(add_line_once(d->kind_data, buf_bytes(&line)));
     }
@@ -147,7 +156,7 @@ void enforcement_property_warn(struct motion_builder *d)
 {
     const struct properties rows = case_property_rows(d->context->history);
     POOL_EACH(p, rows)
-        if (is_worth_naming(p, d->day) && belongs_to_stranger(d, p))
+        if (is_worth_naming(d, p) && belongs_to_stranger(d, p))
             motion_add_reviewer_warning(
                 d, json_sprintf("财产线索未列入“%s”：其所有人不是被申请人。", p->name));
 }
