@@ -13,6 +13,7 @@ from support.bank.monthly_bank import CASES
 from support.bank.reconciling_bank import TODAY, ReconcilingBank, case
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import prefilled_values
+from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
 from old_loans import scan
@@ -262,7 +263,7 @@ def main():
         cases = [Case(bank, seed) for seed in seeds]
         for one in cases:
             one.enter_all()
-        chain.wait_for_jobs()
+        settle()
         listed = bank.officer.must_send("property?rows=all")["rows"]
         for one in cases:
             one.judge(listed)
