@@ -183,7 +183,7 @@ class MoneyHands(Hands):
                         {"reason": "看错凭证"})
 
     def take_car(self, life, step):
-        self.enter(life, step, "measure", measure="以物抵债", thing="轿车")
+        self.enter(life, step, "measure", measure="以物抵债", thing="轿车", extent="全部")
 
     def value_car(self, life, step):
         self.transfer_part(life, step, "in_kind")

@@ -58,7 +58,8 @@ def preserve(bank):
     check("the list has the security, and the leads of the complaint and of a motion",
           list(bank.things(suit)) == [FLAT, LORRY, SHARES], bank.things(suit))
     check("the security has its owner",
-          thing(bank, suit, FLAT) == {"name": FLAT, "owners": BORROWER, "security": "抵押物"})
+          thing(bank, suit, FLAT) | {"id": ""}
+          == {"id": "", "name": FLAT, "owners": BORROWER, "security": "抵押物"})
     check("the tab follows a motion at once",
           SHARES in [row["thing"]["name"] for row in listed(bank)["rows"]])
     motions.act(bank.officer, motion, "drop", reason="股权已转让")
@@ -71,7 +72,8 @@ def preserve(bank):
 
 def check_joining(bank, suit):
     check("similar names are not joined by a guess", {FLAT, SEALED} <= set(bank.things(suit)))
-    status, said = send(bank, suit, SEALED, "合并同一财产", same_as=SEALED)
+    status, said = send(bank, suit, SEALED, "合并同一财产",
+                        same_as=thing(bank, suit, SEALED)["id"])
     check("a row is not joined with itself", status == 400 and "另一项" in str(said), said)
     for is_last in (False, True):
         press(bank, suit, SEALED, "合并同一财产", same_as=f"{BORROWER}：{FLAT}")
@@ -186,47 +188,64 @@ def check_auction(bank, suit):
     def step():
         return thing(bank, suit, FLAT)["auction"]
 
+    def asks():
+        return str(bank.officer.must_send(f"suits/{suit}/days")["asks"])
+
     press(bank, suit, FLAT, "登记价值", value="90,000")
+    check("the flat has a value", thing(bank, suit, FLAT)["value"] == "90000.00")
     press(bank, suit, FLAT, "登记评估", on="2026-12-16")
-    check("the flat is valued",
-          (thing(bank, suit, FLAT)["value"], step()["step"]) == ("90000.00", "已评估"))
+    check("and is appraised", step()["step"] == "已评估")
     press(bank, suit, FLAT, "登记挂拍", on="2026-12-20", until="2027-01-25")
     check("and listed with a day", step() == {"step": "已挂拍", "on": "2027-01-25"}, step())
-    refusals = [send(bank, suit, FLAT, "登记拍卖结果", outcome="流拍", on=day)[0]
-                for day in ("2027-01-24", "2027-03-11")]
-    check("no outcome comes before its auction or after today", refusals == [409, 400], refusals)
-    check("its money is awaited", awaits_money(bank, suit))
+    check("no outcome comes after today",
+          send(bank, suit, FLAT, "登记拍卖结果", outcome="流拍", on="2027-03-11")[0] == 400)
+    check("its result is asked for", "结果尚未登记" in asks(), asks())
     press(bank, suit, FLAT, "登记拍卖结果", outcome="流拍")
-    check("until it ends unsold", step()["step"] == "流拍" and not awaits_money(bank, suit), step())
+    check("until it ends unsold", step()["step"] == "流拍" and "尚未登记" not in asks(), step())
     press(bank, suit, FLAT, "登记挂拍", on="2027-01-25", until="2027-02-20")
     check("a second listing of that day stands", step()["step"] == "已挂拍", step())
-    press(bank, suit, FLAT, "登记拍卖结果", outcome="成交")
-    check("and is sold", step() == {"step": "已成交", "on": "2027-02-20"}, step())
+    press(bank, suit, FLAT, "登记拍卖结果", outcome="成交", value="72000")
+    check("a sale asks for its ruling, and leaves the freeze",
+          step() == {"step": "已成交，待裁定", "on": "2027-02-20"} and "裁定尚未登记" in asks()
+          and thing(bank, suit, FLAT)["freeze"]["state"] == "stands", step())
+    press(bank, suit, FLAT, "登记成交裁定", on="2027-02-26", extent="全部")
+    sold = thing(bank, suit, FLAT)
+    check("the ruling releases it, and the money is awaited", awaits_money(bank, suit)
+          and (sold["is_gone"], sold["price"], sold["freeze"]["state"])
+          == (True, "72000.00", "released"), sold)
 
 
 def check_proceeds(bank, suit):
-    def receive(on, amount, **more):
-        bank.officer.must_send(f"suits/{suit}/judged", {
-            "act": "receipt", "on": on, "amount": amount, "payer": "法院划转", **more})
+    def receive(on, amount, source=None):
+        route = f"suits/{suit}/judged"
+        [asked] = [one for one in bank.officer.must_send(route)["receipt"]["fields"]
+                   if one["key"] == "source"]
+        chosen = [one for one in asked["choices"] if source and one.startswith(source)]
+        return bank.officer.send(route, {"act": "receipt", "on": on, "amount": amount,
+                                         "payer": "法院划转", "source": "".join(chosen)})
 
     def cash():
         return [thing(bank, suit, name).get("cash") for name in (FLAT, ACCOUNT)]
 
     press(bank, suit, ACCOUNT, "登记扣划", on="2027-02-22")
-    receive("2027-03-01", "100")
-    check("money that two things may have brought counts for neither", cash() == [None, None])
-    receive("2027-03-02", "2000", seized_on="2027-02-22")
-    receive("2027-03-03", "70000")
-    receive("2027-03-04", "500")
-    check("the day of its ruling names one, and the other brings one payment",
-          cash() == ["70000.00", "2000.00"], cash())
-    press(bank, suit, LORRY, "登记以物抵债", on="2027-03-05")
-    bank.officer.must_send(f"suits/{suit}/judged", {
-        "act": "transfer", "on": "2027-03-05", "amount": "8000", "way": "以物抵债"})
+    status, said = receive("2027-03-01", "100")
+    check("a court's payment must name its source", status == 400 and "款项来源" in str(said), said)
+    receive("2027-03-01", "100", "其他")
+    check("other money counts for no thing", cash() == [None, None])
+    receive("2027-03-02", "2000", "扣划")
+    receive("2027-03-03", "70000", "成交")
+    receive("2027-03-04", "500", "成交")
+    check("a source takes several payments, and none is awaited any more",
+          cash() == ["70500.00", "2000.00"] and not awaits_money(bank, suit), cash())
+    press(bank, suit, LORRY, "登记以物抵债", on="2027-03-05", extent="全部")
+    [act] = [act for stage in bank.officer.must_send(f"suits/{suit}/judged")["stages"]
+             for item in stage["items"] for act in item.get("acts", []) if act["key"] == "in_kind"]
+    bank.officer.must_send(f"suits/{suit}/judged", act["with"] | {
+        "act": "transfer", "on": "2027-03-05", "amount": "8000"})
     lorry = thing(bank, suit, LORRY)
     check("a thing that is taken in payment brings no cash",
-          (lorry["auction"]["step"], lorry["in_kind"], lorry.get("cash"))
-          == ("以物抵债", "8000.00", None), lorry)
+          (lorry["auction"]["step"], lorry["in_kind"], lorry.get("cash"), lorry["freeze"]["state"])
+          == ("以物抵债", "8000.00", None, "released"), lorry)
     in_tab = [row["thing"] for n in (1, 2) for row in listed(bank, f"page={n}")["rows"]
               if row["suit"]["reference"] == suit]
     check("the tab has the same rows as the case",

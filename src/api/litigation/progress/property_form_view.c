@@ -6,6 +6,7 @@
 #include "app/litigation/deadline/property_entry.h"
 #include "app/litigation/deadline/property_naming.h"
 #include "app/litigation/history/course/entry_parser.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"

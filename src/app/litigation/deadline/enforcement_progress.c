@@ -8,6 +8,7 @@
 #include "app/litigation/history/course/unknown_days.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "base/wiped_buf.h"
+#include "litigation/suit_draft_state.h"
 
 const char *enforcement_case_number(const struct loan_history *h, const char *suit)
 {

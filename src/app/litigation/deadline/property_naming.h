@@ -1,5 +1,5 @@
 /* Gives a new entry about a case's property its identifiers, and checks it against the case's list.
- * Every way in which staff enter such a thing passes here (docs/dev/property.md).
+ * Every way in which staff enter such a thing passes here (docs/dev/deadlines.md).
  *
  * The input's `pick` names a known thing, freeze or measure (property_pick.h), or says that the
  * thing is new. Without it the name decides, unless the case has a namesake that leaves a doubt. */

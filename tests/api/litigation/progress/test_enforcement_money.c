@@ -17,6 +17,9 @@
 #define MONEY(on, amount, way) "{'on':'2025-" on "','amount':'" amount "','way':'" way "'}"
 #define PAY(on, amount)                                                                            \
     take_step(&d, enter_received_enforcement_money, MONEY(on, amount, "法院执行款"))
+#define PAY_FROM(on, amount, way, source)                                                          \
+    take_step(&d, enter_received_enforcement_money,                                                \
+              "{'on':'2025-" on "','amount':'" amount "','way':'" way "','source':'" source "'}")
 #define REPAY(on, amount) record_repayment(d.sued.loan, "2025-" on, amount, "0.00", "")
 #define TAKE_BACK         take_step(&d, revoke_judgment_entry, "{'record':true,'reason':'有误'}")
 #define STEP(event, on, kind, more)                                                                \
@@ -113,9 +116,9 @@ static void a_car_lowers_the_debt_and_is_no_cash(void **state)
     DESK;
     REPAY("07-10", "500.00");
     const int64_t before = owed(&d);
-    STEP("measure", "07-11", "以物抵债", ",'thing':'轿车'");
+    STEP("measure", "07-11", "以物抵债", ",'thing':'轿车','extent':'全部'");
     assert_true(stop_of(&d) == STOP_IN_KIND && tasks(&d, CHECK_SUM_STOPPED) == 1);
-    take_step(&d, enter_received_enforcement_money, MONEY("07-11", "60000", "以物抵债"));
+    PAY_FROM("07-11", "60000", "以物抵债", "以物抵债 2025-07-11 轿车");
     assert_int_equal(owed(&d), before - 6000000);
     assert_true(d.debt.recovered == 50000 && d.debt.in_kind == 6000000);
     REPAY("07-11", "60000.00");
@@ -124,7 +127,7 @@ static void a_car_lowers_the_debt_and_is_no_cash(void **state)
     assert_true(owed(&d) == before - 6000000 && d.debt.recovered == 50000);
     STEP("measure_lifted", "07-11", "以物抵债", "");
     assert_int_equal(stop_of(&d), STOP_MEASURE_LIFTED);
-    STEP("measure", "07-11", "以物抵债", ",'thing':'货车'");
+    STEP("measure", "07-11", "以物抵债", ",'thing':'货车','extent':'全部'");
     read_debt(&d);
     assert_true(debt_stop_has_cause(d.debt.suit, STOP_IN_KIND));
 }
@@ -178,13 +181,13 @@ static void a_measure_has_its_deadline_and_then_its_money(void **state)
     assert_int_equal(level_of(&d, LAST_DAY_MEASURE), DEADLINE_QUIET);
     STEP("measure", "06-20", "拍卖", ",'until':'2025-07-16'");
     STEP("measure", "07-01", "扣划", "");
-    PAY("06-30", "100");
+    PAY_FROM("06-30", "100", "法院执行款", "其他");
     assert_int_equal(level_of(&d, LAST_DAY_AUCTION), DEADLINE_ORANGE);
     assert_int_equal(tasks(&d, CHECK_MONEY_EXPECTED), 1);
     assert_string_equal(iso_date_text_of(d.history->look_again).text, "2025-07-16");
     d.today = "2025-07-17";
     assert_true(level_of(&d, LAST_DAY_AUCTION) == -1 && tasks(&d, CHECK_MONEY_EXPECTED) == 2);
-    PAY("07-17", "200");
+    PAY_FROM("07-17", "200", "法院执行款", "扣划 2025-07-01");
     assert_int_equal(tasks(&d, CHECK_MONEY_EXPECTED), 1);
     STEP("measure_lifted", "07-17", "拍卖", "");
     assert_int_equal(tasks(&d, CHECK_MONEY_EXPECTED), 0);

@@ -103,7 +103,7 @@ static struct payment_target target_of_repayment(const struct loan_entry *e,
     if (e->note == NULL) return (struct payment_target){0};
     return (struct payment_target){pool_copy_string(pool, e->note->no), money_fen(stated.principal),
                                    money_fen(stated.interest), money_fen(stated.penalty),
-                                   money_fen(stated.compound)};
+                                   .compound = money_fen(stated.compound)};
 }
 
 struct received_payment received_payment_from_repayment(const struct suit_repayment_filter *scope,

@@ -549,7 +549,6 @@ void received_decision_add_from_entry(const struct manual_entry *e, struct loan_
 bool unknown_days_is_remark(const struct loan_event *event)
 {
     if (!is_undated(event)) return false;
-    if (event->kind == EVENT_PRESERVED) return event->until.year == 0;
     return loan_event_kind_is_in(event, ON_FIRST_DECISION | ON(APPEAL_DECIDED) | ON(EFFECTIVE));
 }
 

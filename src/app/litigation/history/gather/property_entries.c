@@ -336,7 +336,8 @@ static struct bytes own_suit_of(const struct loan_history *h, struct bytes suit)
     return suit;
 }
 
-/* A freeze that names no suit goes first, so that a filing of the same day meets its duty to sue.
+/* A freeze without any day is only a remark. One that names no suit goes first, so that a filing of
+ * the same day meets its duty to sue.
  */
 static void add_events(struct loan_history *h)
 {
@@ -348,7 +349,7 @@ static void add_events(struct loan_history *h)
             case_property_freeze(h, loan_event_text_as_c_string(e.asset));
         e.suit = own_suit_of(h, e.suit);
         if (!date_is_known(e.on) && e.code.n == 0) e.code = BYTES_LIT(UNKNOWN_DAY_CODE);
-        if (unknown_days_is_remark(&e)) loan_event_list_add(&h->remarks, e);
+        if (!date_is_known(e.on) && !date_is_known(e.until)) loan_event_list_add(&h->remarks, e);
         else loan_event_list_insert(&h->events, f->suit[0] == 0 ? front_n++ : h->events.n, e);
     }
 }
