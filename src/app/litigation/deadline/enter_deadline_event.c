@@ -45,7 +45,8 @@ void deadline_action_request_fini(struct deadline_action_request *x)
 
 struct deadline_action_to_store {
     const struct deadline_action_request *request;
-    const char                           *audit_action, *title;
+    const char                           *audit_action; /* NULL for the entry of an event */
+    const char                           *title;
     const char           *event, *about; /* from the entry; set when the action is recorded */
     /* The waiver request that the action concerns; its state is 0 for a new request. */
     struct waiver_request waiver;
@@ -119,9 +120,9 @@ json_t *manual_entry_record_fields(const struct loan_history *history, const jso
     for (size_t i = 0; i < entered_members_n; i++)
         json_object_set(fields, entered_members[i].record_field,
                         json_object_get(entry, entered_members[i].key));
-    for (const char *const *key = (const char *const[]){"event", "about", "reason", NULL};
-         *key != NULL; key++)
-        json_member_set(fields, *key, json_member_bytes(entry, *key));
+    static const char *const keys[] = {"event", "about", "reason", "fee_asked"};
+    for (size_t i = 0; i < COUNT_OF(keys); i++)
+        json_member_set(fields, keys[i], json_member_bytes(entry, keys[i]));
     const char *party = json_member_str(entry, "party");
     if (party[0] != 0)
         json_object_set_new(fields, "party.name", manual_entry_party_label(history, party));
@@ -135,14 +136,15 @@ static enum gz_err make_record_of_action(const struct deadline_action_request *x
 {
     action->event = json_member_str(x->entry, "event");
     action->about = json_member_str(x->entry, "about");
+    if (action->audit_action == NULL)
+        action->audit_action =
+            action->about[0] == 0 ? "suit_event_entered" : "suit_event_corrected";
     json_t *fields = *out_fields =
         manual_entry_record_fields(x->deadlines->history, x->entry, action->title);
     if (fields == NULL) return GZ_MEMORY;
-    json_object_set(fields, "fee_asked", json_object_get(x->entry, "fee_asked"));
     if (action->overruled_court_dates != NULL)
         json_object_set_new(fields, "court_days", json_string(action->overruled_court_dates));
-    /* Set the field "proof" to 有 (yes) if a scan is attached, because readers of the record load
-     * only its fields, not its files. */
+    /* Readers of the record load its fields but not its files, so a field tells of the scan. */
     if (x->scan.n > 0) json_object_set_new(fields, "proof", json_string("有"));
     action->request = x;
     *out = (struct manual_loan_record){.loan_id = x->deadlines->facts.matter_id,
@@ -166,11 +168,7 @@ static enum gz_err record_staff_action_on_deadline(struct deadline_action_reques
 
 enum gz_err record_checked_manual_entry(struct deadline_action_request *x, const char *title)
 {
-    const bool is_correction = json_object_get(x->entry, "about") != NULL;
-    return record_staff_action_on_deadline(
-        x, (struct deadline_action_to_store){.audit_action = is_correction ? "suit_event_corrected"
-                                                                           : "suit_event_entered",
-                                             .title = title});
+    return record_staff_action_on_deadline(x, (struct deadline_action_to_store){.title = title});
 }
 
 enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
@@ -404,9 +402,7 @@ static enum gz_err check_event(struct deadline_action_request *x, enum loan_even
     if (kind == EVENT_FEE_PAID)
         add_fee_asked_by_court_to_payment(history, old, loan_event_text_as_c_string(event.suit),
                                           x->entry);
-    *out = (struct deadline_action_to_store){.audit_action = old == NULL ? "suit_event_entered"
-                                                                         : "suit_event_corrected",
-                                             .title = form->title,
+    *out = (struct deadline_action_to_store){.title = form->title,
                                              .new_suit = entered_filing_new_suit(x, &event),
                                              .hand_in = hand_in_told_by_event(x, old, &event),
                                              .number = number};

@@ -7,7 +7,7 @@
 #include "app/litigation/history/state/case_property.h"
 #include "app/litigation/judged_fixture.h"
 
-#define DESK DEFER(judged_desk_fini) struct judged_desk d = open_enforced(state)
+#define DESK        DEFER(judged_desk_fini) struct judged_desk d = open_enforced(state)
 #define MONEY(more) "{'on':'2025-07-10','amount':'20000','way':'法院执行款'" more "}"
 #define SEIZE(more) enter_step(&d, "{'event':'measure','on':'2025-06-20','measure':'扣划'" more "}")
 
@@ -63,7 +63,8 @@ static void a_guarantors_seized_money_uses_up_his_limit(void **state)
     assert_refused(&d, enter_received_enforcement_money, MONEY(""), "“款项来源”未选择");
     assert_refused(&d, enter_received_enforcement_money,
                    MONEY(",'source':'扣划 2025-06-20 周建：存款','party':'林晓岚'"), "周建的财产");
-    take_step(&d, enter_received_enforcement_money, MONEY(",'source':'扣划 2025-06-20 周建：存款'"));
+    take_step(&d, enter_received_enforcement_money,
+              MONEY(",'source':'扣划 2025-06-20 周建：存款'"));
     assert_int_equal(limit_left(&d), 3000000);
     assert_string_equal(day_of_interest(&d), "2025-06-20");
     (void)snprintf(typed, sizeof typed,
@@ -97,7 +98,8 @@ static void store(struct judged_desk *d, const char *kind, const char *quoted)
     json_object_update_new(fields, json_of_quoted("{'title':'登记','suit':'S'}"));
     assert_ok(enter_loan_record_by_hand(
         &(struct manual_record_context){l.bank, l.db, &d->officer, .now = clock_now()},
-        &(struct manual_loan_record){d->sued.suit.matter_id, kind, .fields = fields}, d->record, &why));
+        &(struct manual_loan_record){d->sued.suit.matter_id, kind, .fields = fields}, d->record,
+        &why));
 }
 
 static void a_stored_payment_keeps_its_sum_and_joins_the_list_to_check(void **state)
@@ -133,9 +135,10 @@ static void a_correction_parts_two_stored_accounts_of_one_name(void **state)
     char   typed[256];
     size_t n;
 #define STORED_FREEZE(until)                                                                       \
-    store(&d, ENTERED_KIND,                                                                        \
-          "{'event':'preserved','occurred_at':'2025-06-20','thing':'工资账户','thing_kind':'存款'," \
-          "'until':'" until "'}")
+    store(                                                                                         \
+        &d, ENTERED_KIND,                                                                          \
+        "{'event':'preserved','occurred_at':'2025-06-20','thing':'工资账户','thing_kind':'存款',"  \
+        "'until':'" until "'}")
     STORED_FREEZE("2025-12-01");
     STORED_FREEZE("2026-06-19");
     assert_true(end_of_reminder(&d, &n).year == 2026 && n == 1);
