@@ -51,6 +51,7 @@ static json_t *entry_action(const struct manual_entry_form *form, json_t *with,
 {
     json_object_set_new(with, "event", json_string(form->event));
     button.key = form->event;
+    button.name = form->title;
     button.event = "property";
     button.extra_body_fields = with;
     return ui_action_button_json(&button);
