@@ -22,6 +22,7 @@
 #include "app/litigation/deadline/validate_manual_event.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/form/input_form.h"
+#include "app/litigation/history/views/suit_papers.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/party_named_in_record.h"
 #include "base/refusal.h"
@@ -29,6 +30,7 @@
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "host/turn.h"
+#include "litigation/clause_separator.h"
 #include "store/evidence/audit.h"
 #include "store/litigation/suit_table.h"
 #include "store/litigation/rights_waiver_request.h"
@@ -111,22 +113,6 @@ static enum gz_err store_waiver_state_and_audit(void *ctx, const char *record)
 static const char *reason_of_entry(const struct deadline_action_request *x)
 {
     return json_member_str(x->entry, "reason");
-}
-
-json_t *manual_entry_record_fields(const struct loan_history *history, const json_t *entry,
-                                   const char *title)
-{
-    json_t *fields = JSON_OBJECT_OF(PUT("title", title));
-    for (size_t i = 0; i < entered_members_n; i++)
-        json_object_set(fields, entered_members[i].record_field,
-                        json_object_get(entry, entered_members[i].key));
-    static const char *const keys[] = {"event", "about", "reason", "fee_asked"};
-    for (size_t i = 0; i < COUNT_OF(keys); i++)
-        json_member_set(fields, keys[i], json_member_bytes(entry, keys[i]));
-    const char *party = json_member_str(entry, "party");
-    if (party[0] != 0)
-        json_object_set_new(fields, "party.name", manual_entry_party_label(history, party));
-    return fields;
 }
 
 /* *out_fields is a new reference, which *out borrows. */
@@ -347,7 +333,8 @@ static enum gz_err check_attached_decision(const struct deadline_action_request 
 {
     static const struct form_field fields[] = {RECEIVED_DECISION_REASON_FIELD, {0}};
     DEFER(form_fini) struct form   form = {.body = x->input};
-    const struct decision_shelf    shelf = {x->context.bank, x->context.db, x->deadlines->history,
+    const struct decision_shelf    shelf = {paper_reader_of_store(x->context.bank, x->context.db),
+                                            x->deadlines->history,
                                             loan_event_text_as_c_string(event->suit)};
     if (!received_decision_comes_with(event->kind)) return GZ_OK;
     TRY(form_read(&form, fields, x->why));
@@ -355,9 +342,9 @@ static enum gz_err check_attached_decision(const struct deadline_action_request 
     const char *own = reason_of_entry(x);
     TRY(received_decision_check_proof(&shelf, event->kind, x->scan, reason, x->why));
     if (reason[0] == 0) return GZ_OK;
-    return json_put(
-        x->entry, "reason",
-        json_sprintf("%s%s" PAPER_REASON_LABEL "：%s", own, own[0] == 0 ? "" : "；", reason));
+    return json_put(x->entry, "reason",
+                    json_sprintf("%s%s" PAPER_REASON_LABEL "：%s", own,
+                                 clause_separator_after(bytes_str(own)), reason));
 }
 
 /* Sets x->entry and *out. The event's texts are in `others`, which must be empty. */

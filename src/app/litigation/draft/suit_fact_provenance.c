@@ -14,6 +14,7 @@
 #include "app/verify/report_fixing.h"
 #include "base/heap_cleanup.h"
 #include "base/time.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/json_value_parsers.h"
@@ -155,6 +156,11 @@ static enum gz_err add_provenance_of_defendants(const struct suit_field_provenan
         TRY(find_defendant_record(x->f, d, &r));
         (void)snprintf(at, sizeof at, "/defendants/%zu", i);
         TRY(add_provenance_of_suit_fields(x, at, party_origins, COUNT_OF(party_origins), r));
+        if (r == NULL || strcmp(party_role_and_type_of(x->f, r).kind, "trader") != 0) continue;
+        const struct recorded_field number = party_find_operator_number(x->f, r);
+        TRY(add_provenance_of_suit_field(
+            x, at, &(struct suit_field_source_in_record){"operator/id_number", number.field},
+            number.record));
     }
     return GZ_OK;
 }
@@ -174,49 +180,16 @@ enum gz_err suit_field_source_records_json(const struct loan_facts *f, const jso
 
 /* --- event times and recording delays --------------------------------------------------------- */
 
-struct evidence_recording_lag {
-    const struct litigation_context *l;
-    struct bytes                     occurred_at;
-    int64_t                          max_lag_s, records_n;
-    bool                             is_late;
-};
-
-static void update_max_recording_lag(struct evidence_recording_lag *t,
-                                     const struct voucher_record   *r)
+static enum gz_err add_recording_delay_to_evidence_item(const struct litigation_context *l,
+                                                        const struct loan_facts *f, json_t *item)
 {
-    const struct bytes at = voucher_recorded(r, BYTES_LIT("occurred_at"));
-    const struct kind *kind = catalog_kind(t->l->bank->catalog, r->kind);
-    struct time        then;
-    struct date        day;
-    if (date_decode(at, &day) == GZ_OK) then = fixing_latest_time(day);
-    else if (time_decode(at, &then) != GZ_OK) return;
-    const int64_t lag = r->received_ms / 1000 - then.s;
-    if (lag > t->max_lag_s) t->max_lag_s = lag;
-    t->is_late = t->is_late || (kind != NULL && lag > (int64_t)kind->late_after_s);
-    t->occurred_at = at;
-    t->records_n++;
-}
-
-static enum gz_err add_event_time_and_lag_to_evidence_item(const struct litigation_context *l,
-                                                           const struct loan_facts *f, json_t *item)
-{
-    DEFER(cited_records_fini) struct cited_records cited = {0};
-    const struct voucher_record                   *r =
+    const struct voucher_record *r =
         loan_record_by_evidence_number(f, json_member_bytes(item, "id"));
-    struct evidence_recording_lag t = {.l = l};
-    struct fixing                 dates;
+    struct fixing dates;
     if (r == NULL) return GZ_OK;
     TRY(evidence_event_and_cosigning_dates(l->bank, f, r, &dates));
-    json_object_set_new(item, "fixing", recording_delay_to_json(&dates));
-    TRY(cited_records_find(f, r, &cited));
-    for (size_t i = 0; i < cited.n; i++) update_max_recording_lag(&t, cited.rows[i]);
-    if (cited.n == 0) update_max_recording_lag(&t, r);
-    if (t.records_n == 0) return GZ_OK;
-    json_object_set_new(item, "happened", json_of_bytes(t.occurred_at));
-    json_object_set_new(item, "lag_s", json_integer(t.max_lag_s));
-    json_object_set_new(item, "is_late", json_boolean(t.is_late));
-    json_object_set_new(item, "records", json_integer(cited.n > 0 ? t.records_n : 0));
-    return GZ_OK;
+    TRY(json_put(item, "records", json_integer((json_int_t)dates.basis.records)));
+    return json_put(item, "fixing", recording_delay_to_json(&dates));
 }
 
 enum gz_err suit_evidence_json_with_recording_delays(const struct litigation_context *l,
@@ -227,7 +200,7 @@ enum gz_err suit_evidence_json_with_recording_delays(const struct litigation_con
     JSON_EACH(item, list) {
         json_object_set_new(item, "is_intact",
                             json_boolean(json_member_is(item, "check", EVIDENCE_INTACT)));
-        TRY(add_event_time_and_lag_to_evidence_item(l, f, item));
+        TRY(add_recording_delay_to_evidence_item(l, f, item));
     }
     *out = list == NULL ? json_array() : json_incref(list);
     return GZ_OK;
@@ -372,15 +345,19 @@ static json_t *balance_comparison_json(const struct loan_facts *f, const struct 
     const struct voucher_record *r = loan_claim_source_record_of_entry(c, known);
     const struct bytes           as_of = loan_field_value(f, r, "balance.as_of");
     const struct bytes           principal = json_member_bytes(claimed, "principal");
-    struct money                 left;
-
-    json_t *calculated = money_decode(principal, &left) == GZ_OK
-                             ? json_of_money(money_of_fen(money_fen(left) + repaid_fen))
-                             : json_of_bytes(principal);
-    return json_pack("{s:o, s:o, s:o, s:o, s:o*}", "note", json_of_bytes(n->no), "own",
-                     json_of_bytes(loan_field_value(f, r, "balance")), "ours", calculated, "at",
-                     json_of_bytes(as_of.n > 0 ? as_of : loan_field_value(f, r, "occurred_at")),
-                     "repaid_since", since > 0 ? json_integer(since) : NULL);
+    const struct bytes           own = loan_field_value(f, r, "balance");
+    struct money                 left = {0}, booked = {0};
+    const bool                   is_sum = money_decode(principal, &left) == GZ_OK;
+    const int64_t                ours = money_fen(left) + repaid_fen;
+    const bool                   is_rounding = is_sum && money_decode(own, &booked) == GZ_OK &&
+                                               ours != money_fen(booked) &&
+                                               llabs(ours - money_fen(booked)) <= LOAN_LITTLE_FEN;
+    return JSON_OBJECT_OF(
+        PUT("note", n->no), PUT("own", own),
+        PUT("ours", is_sum ? json_of_money(money_of_fen(ours)) : json_of_bytes(principal)),
+        PUT("at", as_of.n > 0 ? as_of : loan_field_value(f, r, "occurred_at")),
+        PUT_IF(since > 0, "repaid_since", json_integer(since)),
+        PUT_IF(is_rounding, "is_rounding", json_true()));
 }
 
 enum gz_err suit_compare_principal_with_bank_books(const struct loan_facts *f, const json_t *suit,

@@ -3,9 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/deadline/property_pick.h"
 #include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/course/entry_parser.h"
 #include "app/litigation/history/course/operative_part_from_court.h"
 #include "app/litigation/history/course/paper_doubts.h"
 #include "app/litigation/history/course/property_fields.h"
@@ -13,6 +13,7 @@
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/views/suit_papers.h"
 #include "app/litigation/judged/officer_form.h"
 #include "app/litigation/judged/parse_operative_part_form.h"
 #include "app/litigation/judged/payment_source.h"

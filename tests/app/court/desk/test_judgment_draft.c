@@ -230,6 +230,32 @@ static void every_claim_is_answered(void **)
                 "!第二百六十四条", "!利息计算表");
 }
 
+static void a_limit_is_revolving_only_if_the_complaint_says_so(void **)
+{
+    DEFER(drafted_fini) struct drafted d = {0};
+    draft_judgment((struct trial){.elements = "'facts_text':'双方约定循环借款额度300,000.00元。'"},
+                   &d);
+    ASSERT_SAYS(&d, "），约定循环借款额度300,000.00元，", "!约定借款金额");
+    draft_judgment((struct trial){.elements = "'facts_text':'该借款不是循环借款额度。'"}, &d);
+    ASSERT_SAYS(&d, "），约定借款金额300,000.00元，");
+}
+
+static void the_court_does_not_speak_as_the_defendant(void **)
+{
+    DEFER(drafted_fini) struct drafted d = {0};
+    struct submitted_document          papers[] = {
+        {.machine_state.kind = PARTY_PAPER_EVIDENCE, .content.name = "我的身份证"},
+        {.machine_state.kind = PARTY_PAPER_EVIDENCE, .content.name = "我和银行的聊天记录"}};
+    DEFER(buf_fini) struct buf file = {0}, why = {0};
+    draft_judgment((struct trial){0}, &d);
+    d.defendants->papers = papers;
+    d.defendants->papers_n = COUNT_OF(papers);
+    assert_ok(judgment_draft_write(&d.judgment, &file, &why));
+    d.text.n = 0;
+    read_docx(buf_bytes(&file), &d.text);
+    ASSERT_SAYS(&d, "其提交的证据有：身份证、“我和银行的聊天记录”。");
+}
+
 static const struct trial doubtful = {
     .more_parties = PERSON("李芳", "379999198005060021"),
     .elements = "'day_base':'','termination':'是','other_claims':'交还证书','collateral':'存单',"
@@ -398,6 +424,8 @@ int main(void)
         cmocka_unit_test(the_judges_last_word_gives_the_days),
         cmocka_unit_test(a_small_claim_is_short_and_final),
         cmocka_unit_test(every_claim_is_answered),
+        cmocka_unit_test(a_limit_is_revolving_only_if_the_complaint_says_so),
+        cmocka_unit_test(the_court_does_not_speak_as_the_defendant),
         cmocka_unit_test(an_open_question_grants_nothing),
         cmocka_unit_test(the_answers_fill_the_operative_part),
         cmocka_unit_test(a_guarantor_who_inherits_is_served_in_the_borrowers_place),

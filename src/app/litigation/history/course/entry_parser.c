@@ -8,6 +8,7 @@
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/history/state/member_json.h"
 #include "base/refusal.h"
+#include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/terminated_enforcement.h"
@@ -303,4 +304,20 @@ struct loan_event manual_entry_to_event(const json_t *entry, struct memory_pool 
     }
     pool->has_failed |= event == NULL;
     return loan_event_decode(event, pool);
+}
+
+json_t *manual_entry_record_fields(const struct loan_history *history, const json_t *entry,
+                                   const char *title)
+{
+    json_t *fields = JSON_OBJECT_OF(PUT("title", title));
+    for (size_t i = 0; i < entered_members_n; i++)
+        json_object_set(fields, entered_members[i].record_field,
+                        json_object_get(entry, entered_members[i].key));
+    static const char *const keys[] = {"event", "about", "reason", "fee_asked"};
+    for (size_t i = 0; i < COUNT_OF(keys); i++)
+        json_member_set(fields, keys[i], json_member_bytes(entry, keys[i]));
+    const char *party = json_member_str(entry, "party");
+    if (party[0] != 0)
+        json_object_set_new(fields, "party.name", manual_entry_party_label(history, party));
+    return fields;
 }

@@ -9,7 +9,6 @@
 #include "app/litigation/history/settle/open_stops.h"
 #include "app/litigation/history/state/debt_stop.h"
 #include "app/litigation/history/state/upgrade_mark.h"
-#include "app/record/intake_closed.h"
 #include "base/beijing.h"
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
@@ -76,50 +75,30 @@ static enum gz_err add_adjustments(struct loan_history *h, struct suit_in_histor
 
 /* Nobody can answer this cause, so it comes after the tasks. A sum under the contract has no stop,
  * and is marked as doubtful instead. */
-static enum gz_err stop_sums_after_service(struct loan_history *h)
+static enum gz_err stop_sums_after_service(struct date closed_on, struct loan_history *h)
 {
     h->doubt = debt_stop_wordings[STOP_SERVICE_ENDED].label;
     POOL_EACH(suit, h->suits) {
-        debt_stop_add(h, suit,
-                      (struct debt_stop){STOP_SERVICE_ENDED, intake_closed_on(),
-                                         .detail = "欠款请以核心系统为准。"});
+        debt_stop_add(
+            h, suit,
+            (struct debt_stop){STOP_SERVICE_ENDED, closed_on, .detail = "欠款请以核心系统为准。"});
         TRY(keep_open_stops(h, suit));
     }
     return GZ_OK;
 }
 
-enum gz_err debt_stop_finish_history(struct loan_history *h)
+enum gz_err debt_stop_finish_history(const struct loan_sources *s, struct loan_history *h)
 {
     POOL_EACH(suit, h->suits) {
-        TRY(keep_open_stops(h, suit)); /* A kept plan may have paid the debt meanwhile. */
+        /* The loop of the stops again: a kept plan may have paid the debt meanwhile. */
+        TRY(keep_open_stops(h, suit));
         TRY(add_task_about_stops(h, suit));
         add_task_about_early_service(h, suit);
         if (upgrade_mark_is_paid(&suit->upgrade))
             suit->judged.adjustments = suit->upgrade.adjustments;
         else if (suit->judged.balance != NULL) TRY(add_adjustments(h, suit));
     }
-    return intake_is_closed() ? stop_sums_after_service(h) : GZ_OK;
-}
-
-/* Whether the loan's plan comes from an offer, and is this suit's 执行和解. */
-static bool is_offer_agreed_in_enforcement(struct loan_history          *h,
-                                           const struct suit_in_history *suit,
-                                           const struct loan_event      *measure)
-{
-    const struct agreed_repayment_plan *p = &h->plan;
-    bool                                covers = false;
-    if (p->paper_record.n > 0 || p->standing.state == INSTALMENT_PLAN_NONE) return false;
-    const struct identifier_list notes = agreed_plan_notes_of_suit(h, suit);
-    POOL_EACH(note, notes) covers |= identifier_list_contains(p->notes, *note);
-    if (measure != NULL)
-        return covers && p->agreed_day >= date_to_days(measure->on) - SIGNING_DAYS &&
-               (p->standing.state != INSTALMENT_PLAN_BREACHED ||
-                p->standing.since > date_to_days(measure->on));
-    POOL_EACH(e, h->events)
-        if (e->kind == EVENT_ENFORCEMENT && bytes_equal_c_string(e->suit, suit->reference) &&
-            loan_event_days_since_1970(e) <= p->agreed_day)
-            return covers;
-    return false;
+    return s->is_intake_closed ? stop_sums_after_service(s->intake_closed_on, h) : GZ_OK;
 }
 
 /* LAW 执行和解规定#15 */
@@ -128,7 +107,7 @@ static void stop_for_agreement(struct loan_history *h, struct suit_in_history *s
 {
     const struct instalment_plan_status *s = &h->plan.standing;
     const struct loan_event             *measure = a->is_lifted ? NULL : a->measure;
-    if (enforcement_agreement_governs(h, a) || is_offer_agreed_in_enforcement(h, suit, measure)) {
+    if (enforcement_agreement_governs(h, a) || enforcement_agreement_is_offer(h, suit, measure)) {
         if (s->state == INSTALMENT_PLAN_BREACHED && s->next_number == 0)
             debt_stop_add(
                 h, suit,
@@ -168,7 +147,7 @@ static enum gz_err add_agreement_tasks(struct loan_history *h, const struct suit
                suit_enforcement_completed_event(h, suit->reference) == NULL) {
         TRY(buf_add_all(&text, "执行和解中",
                         date_in_chinese(date_of_days(s->first_missed_day)).text,
-                        "到期的一期未按期付足：可请法院恢复执行，恢复后登记“解除执行措施”。"));
+                        "到期的一期未按期付足：可申请恢复执行，提交后登记“已申请执行”。"));
     }
     check.kind = CHECK_AGREEMENT;
     if (text.n > 0) discrepancy_add_to_history(h, check, buf_bytes(&text));

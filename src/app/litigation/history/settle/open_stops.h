@@ -7,8 +7,7 @@
 /* No sum is stopped on a day before the figures from which it is calculated. */
 enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_history *suit);
 
-/* Adds the causes that follow from the suit's entries, and drops all that are answered. The suit
- * must have its operative part and payments. */
+/* Adds the causes that follow from the suit's entries, and drops all that are answered. */
 enum gz_err debt_stop_resolve_all(struct loan_history *h, struct suit_in_history *suit);
 
 /* Stops the sum for stays, and for an agreement with a guarantor alone. */
