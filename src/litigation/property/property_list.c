@@ -494,12 +494,11 @@ static void set_step(struct list_builder *x, struct property *row)
 {
     const struct property_measure *last = NULL;
     PROPERTY_EACH(m, &x->list, measures, row)
-    if (step_of_measure(m) != AUCTION_ABSENT && is_later_step(m, last)) last = m;
+        if (step_of_measure(m) != AUCTION_ABSENT && is_later_step(m, last)) last = m;
     if (last == NULL) return;
     row->auction = step_of_measure(last);
     row->auction_on = day_of_step(last, row->auction);
-    PROPERTY_EACH(m, &x->list, measures, row)
-    {
+    PROPERTY_EACH(m, &x->list, measures, row) {
         if (property_measure_is_sale(m)) row->price_fen += m->price_fen;
         if (has_transferred_whole(last) && property_measure_is_open_listing(m))
             m->result = MEASURE_IS_OVERTAKEN;

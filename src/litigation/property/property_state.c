@@ -103,7 +103,7 @@ const struct property_freeze *property_main_freeze(const struct property_list *l
 {
     const struct property_freeze *best = NULL;
     PROPERTY_EACH(f, list, freezes, p)
-    if (best == NULL || tells_more(f, best, day)) best = f;
+        if (best == NULL || tells_more(f, best, day)) best = f;
     return best;
 }
 

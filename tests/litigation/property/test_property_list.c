@@ -315,8 +315,8 @@ static void check_thing(const struct property_list *list, const struct true_thin
         EXPECT(date_to_days(last->until) == own->end && f->is_waiting == own->is_waiting);
     }
     PROPERTY_EACH(m, list, measures, property_by_id(list, t->id))
-    EXPECT(property_measure_task(m).wants ==
-           (date_is_known(m->ruled_on) ? TASK_MONEY : TASK_NOTHING));
+        EXPECT(property_measure_task(m).wants ==
+               (date_is_known(m->ruled_on) ? TASK_MONEY : TASK_NOTHING));
 }
 
 static void every_freeze_that_stands_is_reminded_of_in_any_order_of_entry(void **)

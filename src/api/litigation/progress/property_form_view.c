@@ -177,9 +177,9 @@ static struct date find_day_of_auction(const struct loan_history *h, const struc
 {
     struct date day = {0};
     PROPERTY_EACH(m, case_property_list(h), measures, row)
-    if (property_measure_is_open_listing(m) && m->kind == MEASURE_AUCTION &&
-        !date_is_before(today, m->until))
-        day = date_later(day, m->until);
+        if (property_measure_is_open_listing(m) && m->kind == MEASURE_AUCTION &&
+            !date_is_before(today, m->until))
+            day = date_later(day, m->until);
     return day;
 }
 

@@ -306,8 +306,7 @@ void property_naming_declare_ends(struct form *form, const struct loan_history *
     const struct property_list *list = case_property_list(h);
     size_t                      n = 0;
     PROPERTY_EACH(f, list, freezes, row) n += may_end(f, record);
-    PROPERTY_EACH(f, list, freezes, row)
-    {
+    PROPERTY_EACH(f, list, freezes, row) {
         if (!may_end(f, record)) continue;
         const struct ends_key key = key_of_answer(f);
         const char           *known = f->end == FREEZE_END_RELEASED ? ENDS_YES
@@ -341,8 +340,7 @@ static enum gz_err name_ended_freezes(struct naming *x)
     x->e.freeze = "";
     if (!x->e.is_whole || row == NULL) return GZ_OK;
     PROPERTY_EACH(f, x->list, freezes, row) n += may_end(f, own);
-    PROPERTY_EACH(f, x->list, freezes, row)
-    {
+    PROPERTY_EACH(f, x->list, freezes, row) {
         const char *answer = input_text(x, key_of_answer(f).text);
         if (!may_end(f, own)) continue;
         if (answer[0] == 0 && x->was != NULL && x->was->is_whole)

@@ -22,6 +22,6 @@ struct shown_property property_shown(const struct property_list *list, const str
     shown.thing.ids = shown.thing.secured_loans = (struct identifier_list){0};
     if (first != NULL) add_freeze(first, pool, &shown);
     PROPERTY_EACH(f, list, freezes, p)
-    if (f != first) add_freeze(f, pool, &shown);
+        if (f != first) add_freeze(f, pool, &shown);
     return shown;
 }

@@ -37,5 +37,5 @@ json_t           *join_party_note_or_asset_names(const struct loan_history   *hi
 /* Returns a party's name, plus the end of its identity number if two parties share the name. */
 json_t           *manual_entry_party_label(const struct loan_history *history, const char *key);
 /* Returns a new object with the fields of the record that stores a checked entry. */
-json_t     *manual_entry_record_fields(const struct loan_history *history, const json_t *entry,
-                                       const char *title);
+json_t *manual_entry_record_fields(const struct loan_history *history, const json_t *entry,
+                                   const char *title);
