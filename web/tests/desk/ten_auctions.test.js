@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
-import { countInputs, desk, submit } from '../case_page.js'
+import { countInputs, submit } from '../case_page.js'
 import { fill } from '../forms.js'
 import { sees } from '../party.js'
 import * as hand from '../progress_table.js'
@@ -60,7 +60,7 @@ const preserve = async () => {
     on: '2026/11/4',
     until: '2029/11/3',
   }))
-  await takesAtMost(25, 'ten freezes', async () => {
+  await takesAtMost(7, 'ten freezes', async () => {
     await tickAll()
     await hand.enterFreezes(officer, freezes, `${FOLDER}/保全`)
   })
@@ -107,10 +107,15 @@ const apply = async () => {
 
 const enterSale = async ({ flat, proceeds }) => {
   await openCaseOf(flat)
-  await actOn(flat, '登记拍卖结果', { 结果: '成交' })
-  await sees(things, '已成交')
-  await button(officer.locator('.top'), '登记回款').click()
-  await submit(desk(officer), { 到账日: '2027-03-05', 金额: proceeds, 付款方: '法院划转' })
+  await button(things, '登记拍卖结果').click()
+  await submit(things, { 结果: '成交' })
+  await button(things, '登记成交裁定').waitFor()
+  await actOn(flat, '登记回款', {
+    到账日: '2027-03-05',
+    金额: proceeds,
+    划拨或成交裁定日: '2027-03-01',
+    处置范围: '全部',
+  })
   await sees(things, `${proceeds.slice(0, 2)},000.00`)
   if (flat === CASES[0].flat) await checkPage(officer, 'property-case')
   await officer.getByRole('link', { name: '返回列表' }).click()

@@ -439,9 +439,9 @@ describe('freezes and measures', () => {
     [number(50, '执'), '轿车', '车辆'],
   ]
 
-  test('each different line of a case gets a row, which leaves with its line', () => {
+  test('each line of a case gets a row, which leaves with its line', () => {
     const table = write(openFreezes(), HEAD, ACCOUNT, CAR, CAR)
-    expect(shown(table, 'thing', 'kind')).toEqual(['S0 账户 存款', 'S0 轿车 动产'])
+    expect(shown(table, 'thing', 'kind')).toEqual(['S0 账户 存款', 'S0 轿车 动产', 'S0 轿车 动产'])
     expect(write(table, HEAD, CAR).rows).toHaveLength(2)
   })
   test('a saved line is not sent again, and a later line is not lost in its row', async () => {
@@ -477,6 +477,101 @@ describe('freezes and measures', () => {
     )
     expect([things(), doubts(table)]).toEqual([['房屋'], ['财产与已登记的不符']])
   })
+  test('a renewal of one of two namesakes needs its owner, or a choice', () => {
+    const rows = DEFENDANTS[1].map((owners) =>
+      rowOf(1, [day('on', '查封冻结日')], { thing: '账户', owners }),
+    )
+    const table = createProgressTable(step, rows, TODAY)
+    write(table, ['案号', '财产', '续行日期'], [number(1), '账户', TODAY])
+    expect([table.ticked.value, doubts(table)]).toEqual([[], ['有同名财产']])
+    write(table, ['案号', '财产', '所有人', '续行日期'], [number(1), '账户', '邵峰', TODAY])
+    expect(table.ticked.value.map(({ owners }) => owners)).toEqual(['邵峰'])
+  })
+
+  describe('the things that rows name', () => {
+    const FORM = [
+      day('on', '查封冻结日'),
+      { key: 'pick', label: '已有财产', kind: 'choice', choices: ['甲'], optional: true },
+      { key: 'thing', label: '财产', optional: true, needed_without: 'pick' },
+      { key: 'rank', label: '顺位', kind: 'choice', choices: ['首封', '轮候'], optional: true },
+      { ...day('until', '到期日'), optional: true },
+    ]
+    const [ON, EARLY, LATE] = ['2026-12-05', '2027-01-31', '2027-12-04']
+    const thing = (id, own) => ({ id, name: '账户', picks: [{ pick: id, label: id }], ...own })
+    const FROZEN = {
+      things: [thing('a', { was_frozen: true })],
+      terms: [{ freeze: 'f', name: '账户', on: ON, until: EARLY }],
+    }
+    const openWith = (known, ...loans) => {
+      const rows = (loans.length ? loans : [{}]).map((own) =>
+        rowOf(1, FORM, { things: [], terms: [], ...known, ...own }),
+      )
+      const table = createProgressTable({ ...step, is_repeatable: true }, rows, TODAY)
+      table.shared.on = ON
+      return table
+    }
+    const pasteEnds = (table, ...ends) =>
+      write(table, ['案号', '财产', '到期日'], ...ends.map((end) => [number(1), '账户', end]))
+    const sent = () => sendAction.mock.calls.map(([, action]) => action.with)
+    const picksSent = async (table) => (await table.save(), sent().map(({ pick }) => pick))
+
+    test('two rows are two things, and a row that is sent again is the same one', async () => {
+      const table = pasteEnds(openWith({}), EARLY, EARLY)
+      sendAction.mockResolvedValueOnce({}).mockRejectedValueOnce({ code: 'offline', message: '' })
+      await table.save()
+      expect(await picksSent(table)).toEqual(['new', 'new', 'new'])
+      const [first, second, again] = sent().map(({ token }) => token)
+      expect([first === second, second === again]).toEqual([false, true])
+    })
+    test('a line that finds two loans of one case is written once', async () => {
+      const loans = [{ contract_no: 'A' }, { reference: 'T', contract_no: 'B' }]
+      const table = pasteEnds(openWith({ case_key: 'S1' }, ...loans), EARLY, LATE)
+      expect(shown(table, 'until')).toEqual([`S1 ${EARLY}`, `S1 ${LATE}`])
+      await table.save()
+      expect(table.isFinished()).toBe(true)
+      expect(shown(pasteEnds(openWith({}, ...loans), EARLY))).toEqual(['S1', 'T'])
+    })
+    test('a stored entry repeats one row, and any other namesake is asked about', async () => {
+      const table = pasteEnds(openWith(FROZEN), EARLY, EARLY)
+      expect(table.ticked.value).toEqual([table.rows[1]])
+      expect(await picksSent(table)).toEqual([])
+      expect(table.refusalOf(table.rows[1])).toBe('请选择本行是哪项财产')
+      table.type(table.rows[1], 'pick', 'new')
+      expect(await picksSent(table)).toEqual(['new'])
+    })
+    test('a repeated row that is ticked is asked about too', () => {
+      const table = pasteEnds(openWith(FROZEN), EARLY)
+      table.toggleAll()
+      expect(table.ticked.value).toEqual([])
+      table.tick(table.rows[0], true)
+      expect(table.matchOf(table.rows[0]).choices.map(({ pick }) => pick)).toEqual(['a', 'new'])
+    })
+    test('a thing that was never frozen takes its row, unless two rows may mean it', async () => {
+      const known = { things: [thing('a'), thing('b', { gone_on: '2026-01-05' })] }
+      expect(await picksSent(pasteEnds(openWith(known), EARLY, LATE))).toEqual([])
+      expect(await picksSent(pasteEnds(openWith(known), EARLY))).toEqual(['a'])
+    })
+    test("a column of debtors can fill the owners, and another owner's row is new", async () => {
+      const table = openWith({ things: [thing('a', { owners: '唐雨晴', was_frozen: true })] })
+      write(table, ['被执行人', '财产'], ['邵峰', '账户'])
+      table.pasted.chosenFields[0] = 'owner'
+      expect([shown(table, 'owner'), await picksSent(table)]).toEqual([['S1 邵峰'], ['new']])
+    })
+    test('是 is read by its heading, a name may tell the rank, and a blank asks nothing', async () => {
+      const ranks = (heading, ...cells) => {
+        const lines = cells.map(([name, cell]) => [number(1), name, cell])
+        return write(openWith({}), ['案号', '财产', heading], ...lines)
+      }
+      const table = ranks('轮候', ['甲', '是'], ['乙', ''], ['丙（轮候查封）', ''])
+      expect(shown(table, 'rank')).toEqual(['S1 轮候', 'S1 ', 'S1 轮候'])
+      expect(await picksSent(table)).toHaveLength(3)
+      expect(shown(ranks('是否首封', ['甲', '是'], ['乙', '否']), 'rank')).toEqual([
+        'S1 首封',
+        'S1 轮候',
+      ])
+    })
+  })
+
   test('a cell with two names is not cut to the first', () => {
     const party = { key: 'party', kind: 'choice', choices: ['唐雨', '邵峰'] }
     expect(readValue(party, '唐雨、邵峰', TODAY)).toBe('唐雨、邵峰')

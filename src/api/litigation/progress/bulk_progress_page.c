@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/litigation/progress/bulk_things.h"
 #include "api/litigation/progress/deadline_actions.h"
 #include "api/litigation/progress/hearing_view.h"
 #include "api/litigation/suit_commands.h"
@@ -255,15 +256,11 @@ static json_t *members_of_event_row(const struct suit_at_step *x, const char *pa
                           PUT_IF_ANY("remark", remark_on_row(x, party)));
 }
 
-/* A thing that is typed in other words counts as another one, so the row offers the known names. */
+/* A row of such a step names its thing in words, so the table needs the case's things. */
 static enum gz_err add_row_for_entries(const struct suit_at_step *x, json_t *rows)
 {
     DEFER(json_unref) json_t *row = members_of_event_row(x, "");
-    const struct properties   known = case_property_rows(x->loan->history);
-    json_t                   *things = json_array();
-    TRY(json_put(row, "things", things));
-    POOL_EACH(thing, known)
-        if (!property_is_gone(thing)) TRY(json_append(things, json_string(thing->name)));
+    TRY(bulk_things_add(x->loan, x->reference, x->step->event, row));
     return add_row(x, json_incref(row), rows);
 }
 
@@ -281,25 +278,37 @@ static enum gz_err add_rows_of_defendants(const struct suit_at_step *x, json_t *
     return add_row_without_form(x, "被告不详：请在案件页登记", rows);
 }
 
-static json_t *members_of_freeze_row(const struct suit_at_step *x, const struct deadline *freeze)
+static json_t *describe_end_of_freeze(const struct property_freeze *f)
 {
-    const bool has_end = !earliest_deadlines_is_end_assumed(freeze) && freeze->latest.year != 0;
-    const struct property_freeze *own = case_property_freeze(x->loan->history, freeze->asset);
-    json_t                       *given = JSON_OBJECT_OF(PUT("pick", own == NULL ? "" : own->id));
-    return JSON_OBJECT_OF(
-        PUT("thing", freeze->asset_name), PUT_IF_ANY("act", form_of_row(x, given)),
-        PUT("note", has_end ? json_sprintf("保全至 %s", iso_date_text_of(freeze->latest).text)
-                            : json_string("到期日不详")),
-        PUT_IF_ANY("remark", remark_on_freeze(x, freeze)));
+    if (f->is_waiting) return json_string("轮候");
+    return f->end == FREEZE_END_STATED ? json_sprintf("保全至 %s", iso_date_text_of(f->until).text)
+                                       : json_string("到期日不详");
 }
 
+static json_t *members_of_freeze_row(const struct suit_at_step *x, const struct deadline *renewal,
+                                     const struct property_freeze *f)
+{
+    const struct property *thing = property_by_row(case_property_list(x->loan->history), f->row);
+    return JSON_OBJECT_OF(
+        PUT("thing", f->name), PUT_IF(thing->owners[0] != 0, "owners", thing->owners),
+        PUT_IF_ANY("act", form_of_row(x, JSON_OBJECT_OF(PUT("pick", f->id)))),
+        PUT("note", describe_end_of_freeze(f)), PUT_IF_ANY("remark", remark_on_freeze(x, renewal)));
+}
+
+/* A case's freeze has its row under the loan that has its reminder. */
 static enum gz_err add_rows_of_freezes(const struct suit_at_step *x, json_t *rows)
 {
-    const size_t before = json_array_size(rows);
-    POOL_EACH(freeze, x->loan->rows)
-        if (freeze_deadline_concerns_suit(freeze, x->reference))
-            TRY(add_row(x, members_of_freeze_row(x, freeze), rows));
+    const struct loan_history *h = x->loan->history;
+    const size_t               before = json_array_size(rows);
+    POOL_EACH(renewal, x->loan->rows) {
+        if (!freeze_deadline_concerns_suit(renewal, x->reference)) continue;
+        const struct property_freeze *f = case_property_freeze(h, renewal->asset);
+        if (f != NULL) TRY(add_row(x, members_of_freeze_row(x, renewal, f), rows));
+    }
     if (json_array_size(rows) > before) return GZ_OK;
+    POOL_EACH(f, case_property_list(h)->freezes)
+        if (f->end != FREEZE_END_RELEASED && !case_property_is_own(h, f->loan))
+            return add_row_without_form(x, "查封、冻结列在同案另一笔贷款下", rows);
     return add_row_without_form(x, "没有已登记的查封、冻结", rows);
 }
 

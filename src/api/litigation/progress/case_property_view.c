@@ -72,8 +72,8 @@ static void offer_freezes(const struct row_actions *a)
     size_t n = 0;
     PROPERTY_EACH(f, a->things, freezes, a->row) n += f->end != FREEZE_END_RELEASED;
     PROPERTY_EACH(f, a->things, freezes, a->row)
-    if (f->end != FREEZE_END_RELEASED)
-        offer_on_freeze(a, f, n > 1 ? property_pick_describe_term(f, a->pool) : "");
+        if (f->end != FREEZE_END_RELEASED)
+            offer_on_freeze(a, f, n > 1 ? property_pick_describe_term(f, a->pool) : "");
     if (!property_is_gone(a->row))
         offer(a, event_action(a, "preserved", a->row->id, NULL),
               n == 0 ? "登记查封、冻结" : "登记另一次查封、冻结", "");
@@ -145,20 +145,19 @@ static void offer_life(const struct row_actions *a)
 {
     const bool is_gone = property_is_gone(a->row);
     bool       is_listed = false, is_sold = false;
-    PROPERTY_EACH(m, a->things, measures, a->row)
-    {
+    PROPERTY_EACH(m, a->things, measures, a->row) {
         is_listed |= property_measure_is_open_listing(m);
         is_sold |= awaits_ruling(a, m);
         if (awaits_ruling(a, m)) offer_ruling(a, m);
     }
     if (is_listed && !is_gone) offer_result(a);
+    json_object_set_new(json_array_get(a->list, 0), "main", json_true());
     offer_freezes(a);
     if (!is_gone) offer_measures(a);
     if (!is_gone && !is_listed) offer_result(a);
     if (!is_gone && !is_sold)
         offer(a, property_form_ruling_action(a->offer, a->row->id, NULL), NULL, "");
-    PROPERTY_EACH(m, a->things, measures, a->row)
-    {
+    PROPERTY_EACH(m, a->things, measures, a->row) {
         if (m->result == MEASURE_IS_SOLD && !m->has_bid && !m->is_stored)
             offer(a, property_form_result_action(a->offer, m->id, NULL), "补登成交日和成交价", "");
         offer_lifting(a, m);
@@ -194,13 +193,13 @@ static void offer_joining(const struct row_actions *a, struct property_picks thi
                           FORM_FIELDS({"same_as", "同一财产", TYPED_CHOICE, .options = others})}),
               "合并同一财产", "");
     PROPERTY_EACH(link, a->things, links, a->row)
-    offer(a,
-          entry_action(&property_forms[PROPERTY_FORM_APART],
-                       JSON_OBJECT_OF(PUT("pick", link->thing), PUT("same_as", link->other)),
-                       (struct ui_action_button){
-                           .success_text = "已取消合并。",
-                           .fields = FORM_FIELDS({"reason", "理由", .type = TYPED_TEXT})}),
-          "取消合并", link->other_name);
+        offer(a,
+              entry_action(&property_forms[PROPERTY_FORM_APART],
+                           JSON_OBJECT_OF(PUT("pick", link->thing), PUT("same_as", link->other)),
+                           (struct ui_action_button){
+                               .success_text = "已取消合并。",
+                               .fields = FORM_FIELDS({"reason", "理由", .type = TYPED_TEXT})}),
+              "取消合并", link->other_name);
 }
 
 /* --- the rows --------------------------------------------------------------------------------- */
@@ -224,13 +223,31 @@ static const char *show_name(const struct row_actions *a, const char *name)
     return pool_copy_string(a->pool, buf_bytes(&masked));
 }
 
-static json_t *row_json(struct row_actions a, struct property_picks things)
+/* Returns the labels by which 登记回款 offers the thing's seizures and sales. */
+static json_t *list_sources(const struct row_actions *a, struct property_picks sources)
+{
+    json_t *labels = json_array();
+    POOL_EACH(one, sources)
+        if (property_by_row(a->things, one->measure->row) == a->row)
+            json_array_append_new(labels, json_string(show_name(a, one->label)));
+    return labels;
+}
+
+static bool awaits_money(const struct row_actions *a)
+{
+    PROPERTY_EACH(m, a->things, measures, a->row)
+        if (property_measure_task(m).wants == TASK_MONEY) return true;
+    return false;
+}
+
+static json_t *row_json(struct row_actions a, struct property_picks things,
+                        struct property_picks sources)
 {
     const struct loan_deadlines *loan = a.offer->loan;
     json_t                      *other_names = json_array();
     PROPERTY_EACH(link, a.things, links, a.row)
-    if (strcmp(link->other_name, a.row->name) != 0)
-        json_array_append_new(other_names, json_string(show_name(&a, link->other_name)));
+        if (strcmp(link->other_name, a.row->name) != 0)
+            json_array_append_new(other_names, json_string(show_name(&a, link->other_name)));
     if (account_role_allows(a.offer->who, ACT_SUIT_ENTER)) {
         offer_life(&a);
         offer_value(&a);
@@ -241,7 +258,9 @@ static json_t *row_json(struct row_actions a, struct property_picks things)
         needless_freezes_include_thing(loan->history, &loan->rows, a.row, loan->today), a.pool);
     shown.thing.name = show_name(&a, shown.thing.name);
     return JSON_OBJECT_OF(PUT("thing", property_json(&shown, loan->today)),
-                          PUT("also", other_names), PUT("acts", a.list));
+                          PUT("also", other_names), PUT("acts", a.list),
+                          PUT("sources", list_sources(&a, sources)),
+                          PUT_IF(awaits_money(&a), "awaits_money", json_true()));
 }
 
 json_t *case_property_view_json(const struct deadline_action_context *o, const char *suit)
@@ -250,10 +269,12 @@ json_t *case_property_view_json(const struct deadline_action_context *o, const c
     DEFER(json_unref) json_t           *list = json_array();
     const struct property_picks         things =
         property_picks_list(o->loan->history, PICK_THINGS, o->loan->today, &pool);
+    const struct property_picks sources =
+        property_picks_list(o->loan->history, PICK_SOURCES, o->loan->today, &pool);
     POOL_EACH(row, case_property_list(o->loan->history)->rows) {
         struct row_actions a = begin_actions(o, suit, &pool);
         a.row = row;
-        if (json_append(list, row_json(a, things)) != GZ_OK) return NULL;
+        if (json_append(list, row_json(a, things, sources)) != GZ_OK) return NULL;
     }
     return pool.has_failed ? NULL : json_incref(list);
 }

@@ -29,6 +29,7 @@ api_sources += files(
   'receipt_correction.c',
   'receipt_entry.c',
   'bulk_progress_page.c',
+  'bulk_things.c',
   'judgment_stage_view.c',
   'post_judgment_stage_views.c',
   'judgment_debt_view.c',

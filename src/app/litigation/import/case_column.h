@@ -33,6 +33,8 @@ enum case_column {
     COL_ASSET_KINDS,
     COL_FROZEN,
     COL_FROZEN_UNTIL,
+    COL_ASSET_OWNERS,
+    COL_FREEZE_RANKS,
     COL_BALANCE_DAY,
     COL_PRINCIPAL,
     COL_INTEREST,
@@ -64,5 +66,8 @@ enum case_column {
 /* The stored words of COL_PARTY_ROLE that mean no guarantor. */
 #define ROLE_WORD_BORROWER    "borrower"
 #define ROLE_WORD_CO_BORROWER "co_borrower"
+/* The stored words of COL_FREEZE_RANKS. */
+#define RANK_FIRST   "首封"
+#define RANK_WAITING "轮候"
 
 extern const struct sheet_kind case_sheet_kind;

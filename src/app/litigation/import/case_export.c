@@ -1,5 +1,7 @@
 #include "app/litigation/import/case_export.h"
 
+#include "app/litigation/history/state/case_property.h"
+#include "app/litigation/import/freeze_pairing.h"
 #include "app/litigation/import/stored_case.h"
 #include "app/loan/loan_memo_masking.h"
 #include "base/text.h"
@@ -33,7 +35,7 @@ static enum gz_err add_single_cells(struct stored_case *s, json_t *cells)
 /* The items of the columns that list guarantors and freezes. */
 struct list_cells {
     struct buf of[CASE_COLUMNS];
-    bool       has_value[CASE_COLUMNS];
+    bool       has_value[CASE_COLUMNS], has_waiting_freeze;
 };
 
 static void list_cells_fini(struct list_cells *lists)
@@ -62,6 +64,28 @@ static bool fits_into_list(const char *name, size_t column)
     return true;
 }
 
+/* A case's freeze stands once in the export, in the row of its first loan. */
+static enum gz_err add_freeze(struct stored_case *s, const struct property_freeze *f,
+                              struct list_cells *lists)
+{
+    DEFER(wiped_buf_fini) struct buf masked = {0};
+    const struct property_entry     *newest = NULL;
+    if (f->end == FREEZE_END_RELEASED || !case_property_is_own(s->history, f->loan) ||
+        (f->suit[0] != 0 && strcmp(f->suit, s->row.reference) != 0))
+        return GZ_OK;
+    FREEZE_TERM_EACH(term, case_property_list(s->history), f->id)
+        if (!term->is_revoked) newest = term;
+    if (newest == NULL || !fits_into_list(newest->name, COL_ASSETS)) return GZ_OK;
+    struct imported_freeze cell = stored_case_read_freeze(s, newest).freeze;
+    TRY(loan_memo_mask_text(&s->facts, bytes_str(newest->name), &masked));
+    cell.of[FREEZE_ASSET] = pool_copy_string(&s->pool, buf_bytes(&masked));
+    if (!fits_into_list(newest->owner, COL_ASSET_OWNERS)) cell.of[FREEZE_OWNER] = "";
+    lists->has_waiting_freeze |= f->is_waiting;
+    for (size_t field = 0; field < FREEZE_FIELDS; field++)
+        TRY(add_item_to_list(s, lists, COL_ASSETS + field, cell.of[field]));
+    return GZ_OK;
+}
+
 static enum gz_err add_list_cells(struct stored_case *s, json_t *cells)
 {
     DEFER(list_cells_fini) struct list_cells lists = {0};
@@ -73,18 +97,8 @@ static enum gz_err add_list_cells(struct stored_case *s, json_t *cells)
         TRY(add_item_to_list(s, &lists, COL_GUARANTORS, of[PARTY_NAME]));
         TRY(add_item_to_list(s, &lists, COL_GUARANTEES, of[PARTY_GUARANTEE]));
     }
-    POOL_EACH(f, s->freezes) {
-        const char                *asset = f->freeze.of[FREEZE_ASSET];
-        const struct asset_entries newest = stored_case_find_asset(s, asset);
-        if (f != newest.freeze || newest.release != NULL || !fits_into_list(asset, COL_ASSETS))
-            continue;
-        DEFER(wiped_buf_fini) struct buf masked = {0};
-        TRY(loan_memo_mask_text(&s->facts, bytes_str(asset), &masked));
-        TRY(add_item_to_list(s, &lists, COL_ASSETS,
-                             pool_copy_string(&s->pool, buf_bytes(&masked))));
-        for (size_t field = FREEZE_KIND; field < FREEZE_FIELDS; field++)
-            TRY(add_item_to_list(s, &lists, COL_ASSETS + field, f->freeze.of[field]));
-    }
+    POOL_EACH(f, case_property_list(s->history)->freezes) TRY(add_freeze(s, f, &lists));
+    lists.has_value[COL_FREEZE_RANKS] = lists.has_waiting_freeze;
     for (size_t column = 0; column < CASE_COLUMNS; column++)
         if (lists.has_value[column])
             TRY(json_put(cells, imported_case_label(column),

@@ -1,7 +1,9 @@
 #include "app/litigation/import/case_gap.h"
 
+#include "app/litigation/history/state/case_property.h"
 #include "app/litigation/import/import_comparison.h"
 #include "base/wiped_buf.h"
+#include "base/words.h"
 #include "compliance/personal_numbers.h"
 
 #define GIVEN(value) x->given->values[value]
@@ -167,9 +169,9 @@ static void restore_masked_asset(const struct gap_search *x, struct imported_fre
 {
     const char *masked = f->of[FREEZE_ASSET], *found = NULL;
     if (x->stored == NULL || strchr(masked, '*') == NULL) return;
-    POOL_EACH(stored, x->stored->freezes) {
-        const char *name = stored->freeze.of[FREEZE_ASSET];
-        if (!is_mask_of(masked, name, x->given->pool)) continue;
+    POOL_EACH(stored, case_property_list(x->stored->history)->entries) {
+        const char *name = stored->name;
+        if (stored->act != PROPERTY_FREEZE || !is_mask_of(masked, name, x->given->pool)) continue;
         if (found != NULL && strcmp(found, name) != 0)
             imported_case_fault(x->given, COL_ASSETS, "有几项财产脱敏后相同：请填写完整的号码");
         found = name;
@@ -177,18 +179,29 @@ static void restore_masked_asset(const struct gap_search *x, struct imported_fre
     if (found != NULL) f->of[FREEZE_ASSET] = pool_copy_string(x->given->pool, bytes_str(found));
 }
 
-/* A freeze's kind decides how long it may last, and the asset's name often tells it. */
 static void complete_freezes(const struct gap_search *x)
 {
     if (x->row->cells[COL_ASSETS].n == 0)
         set_aside(x, COL_FROZEN, COL_FROZEN_UNTIL, "查封财产不详：查封只存为备注，不提醒续封。");
-    POOL_EACH(f, x->given->freezes) {
-        restore_masked_asset(x, f);
-        const bool is_stored =
-            x->stored != NULL &&
-            stored_case_find_asset(x->stored, f->of[FREEZE_ASSET]).freeze != NULL;
-        if (!is_stored && f->of[FREEZE_KIND][0] == 0)
-            f->of[FREEZE_KIND] = kind_in_name(f->of[FREEZE_ASSET]);
+    POOL_EACH(f, x->given->freezes) restore_masked_asset(x, f);
+}
+
+void case_gap_complete_new_freeze(struct imported_freeze *f)
+{
+    const char *name = f->of[FREEZE_ASSET];
+    if (f->of[FREEZE_KIND][0] == 0) f->of[FREEZE_KIND] = kind_in_name(name);
+    if (f->of[FREEZE_RANK][0] == 0 && words_any_in(bytes_str(name), WORDS("（轮候", "(轮候")))
+        f->of[FREEZE_RANK] = RANK_WAITING;
+}
+
+/* A single value counts for all things of the row. */
+void case_gap_set_aside_freeze_cells(struct import_row *row)
+{
+    const size_t things_n = row->cells[COL_ASSETS].n;
+    for (size_t column = COL_ASSET_OWNERS; column <= COL_FREEZE_RANKS; column++) {
+        struct import_cell *cell = &row->cells[column];
+        if (cell->n != things_n && (cell->n != 1 || things_n == 0))
+            keep_as_memo(cell, "所有人或轮候与查封财产无法逐项对应，只存为备注。");
     }
 }
 

@@ -10,5 +10,9 @@ void case_gap_set_aside(struct imported_case *given, struct stored_case *stored,
 /* Does the same for a further row, whose freezes have just been added to the case. */
 void case_gap_set_aside_freezes(struct imported_case *given, struct stored_case *stored,
                                 struct import_row *row);
-/* Call this for each row before it is decoded. */
+/* A new freeze's kind decides how long it may last. The thing's name often tells it, and the rank
+ * too, as 望江路8号房产（轮候查封） does. */
+void case_gap_complete_new_freeze(struct imported_freeze *f);
+/* Call these two for each row before it is decoded. */
 void case_gap_set_aside_party_cells(struct import_row *row);
+void case_gap_set_aside_freeze_cells(struct import_row *row);

@@ -251,6 +251,7 @@ static enum gz_err check_new_case(const struct case_import_check *x, struct chec
         FAULT(COL_CONTRACT, "本文件和系统中都没有该合同的案件：请核对合同编号，或先导入该案");
         c->given.wrong |= CASE_VALUE(COL_BORROWERS);
     }
+    case_list_revision_name_freezes(&c->given, c->stored.history);
     case_rules_check_new(&c->given);
     find_branch(x, c);
     item->verdict = IMPORT_NEW;
@@ -387,6 +388,7 @@ static void add_further_rows(struct checked_case *c, struct stored_case *stored,
     POOL_EACH(place, c->row->further) {
         if (place->row->is_wrong) continue;
         case_gap_set_aside_party_cells(place->row);
+        case_gap_set_aside_freeze_cells(place->row);
         imported_case_add_row(&c->given, place->row);
         case_gap_set_aside_freezes(&c->given, stored, place->row);
         for (size_t column = 0; column < CASE_COLUMNS; column++) {
@@ -420,6 +422,7 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct checked_ca
     c->given = imported_case_empty(&c->pool, date_in_beijing(x->source->now));
     if (c->row->duplicate_of != 0) refuse_second_row(c);
     case_gap_set_aside_party_cells(c->row->place.row);
+    case_gap_set_aside_freeze_cells(c->row->place.row);
     TRY(read_loan(x, c));
     TRY(read_existing_suit(x, c));
     const bool is_compared = c->existing != NULL;

@@ -1,11 +1,15 @@
 #include "app/litigation/import/case_list_revision.h"
 
+#include "app/litigation/history/state/case_property.h"
+#include "app/litigation/import/case_gap.h"
 #include "app/litigation/import/case_rules.h"
+#include "app/litigation/import/freeze_pairing.h"
 #include "app/litigation/import/sheet_answer.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "base/words.h"
 #include "litigation/lenient_text_compare.h"
+#include "litigation/property/property_state.h"
 
 /* The shortest statutory term is a year, and a freeze is renewed near its end. */
 enum { DAYS_BEFORE_RENEWAL_MIN = 180 };
@@ -254,22 +258,34 @@ void case_list_revision_compare_parties(struct imported_case *given, struct case
 
 /* --- freezes ---------------------------------------------------------------------------------- */
 
-static bool is_same_day_or_blank(const struct imported_freeze *given, const struct stored_freeze *f,
-                                 enum freeze_field day)
+static bool is_same_day_or_blank(const char *given, struct date day)
 {
-    return given->of[day][0] == 0 || strcmp(given->of[day], f->freeze.of[day]) == 0;
+    return given[0] == 0 || strcmp(given, iso_date_text_of(day).text) == 0;
+}
+
+/* Returns the freeze's newest entry in force, or NULL. Two loans of a case may each have a copy,
+ * and a row can correct only that of its own loan. */
+static const struct property_entry *find_newest_term(const struct loan_history *h, const char *id)
+{
+    const struct property_entry *own = NULL, *any = NULL;
+    FREEZE_TERM_EACH(term, case_property_list(h), id) {
+        if (term->is_revoked) continue;
+        any = term;
+        if (strcmp(term->loan, h->id) == 0) own = term;
+    }
+    return own != NULL ? own : any;
 }
 
 /* A ledger often keeps the first day of a renewed freeze, and an old file its first end too. */
-static void forget_earlier_freezes(const struct stored_case *s, const struct stored_freeze *newest,
-                                   struct imported_freeze *given)
+static void forget_other_terms(const struct loan_history *h, const struct property_entry *newest,
+                               struct imported_freeze *given)
 {
-    POOL_EACH(f, s->freezes) {
-        if (f == newest || f->is_release || f->is_revoked ||
-            !stored_case_freeze_is_of(f, given->of[FREEZE_ASSET]) ||
-            !is_same_day_or_blank(given, f, FREEZE_ON))
+    FREEZE_TERM_EACH(term, case_property_list(h), newest->freeze) {
+        if (term->is_revoked || !is_same_day_or_blank(given->of[FREEZE_ON], term->on) ||
+            days_since_1970_or_zero(term->on) == days_since_1970_or_zero(newest->on))
             continue;
-        if (is_same_day_or_blank(given, f, FREEZE_UNTIL)) given->of[FREEZE_UNTIL] = "";
+        if (is_same_day_or_blank(given->of[FREEZE_UNTIL], term->until))
+            given->of[FREEZE_UNTIL] = "";
         given->of[FREEZE_ON] = "";
     }
 }
@@ -283,26 +299,30 @@ static void plan_freeze(const struct list_comparison *x, const struct imported_f
 static const char *describe_freeze(struct memory_pool *pool, const struct imported_freeze *f)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    const char                      *on = f->of[FREEZE_ON], *until = f->of[FREEZE_UNTIL];
+    const char *on = f->of[FREEZE_ON], *until = f->of[FREEZE_UNTIL], *owner = f->of[FREEZE_OWNER];
+    const bool  is_waiting = strcmp(f->of[FREEZE_RANK], RANK_WAITING) == 0;
     pool->has_failed |=
-        buf_add_all(&text, f->of[FREEZE_ASSET], "，", on[0] != 0 ? on : "查封日不详", " 至 ",
+        buf_add_all(&text, owner, owner[0] != 0 ? "：" : "", f->of[FREEZE_ASSET], "，",
+                    is_waiting ? "轮候，" : "", on[0] != 0 ? on : "查封日不详", " 至 ",
                     until[0] != 0 ? until : "到期日不详") != GZ_OK;
     return pool_copy_string(pool, buf_bytes(&text));
 }
 
-/* Adds a first freeze or a renewal. `last` is the asset's freeze so far, or NULL. */
+/* Adds a first freeze or a renewal. `last` is the freeze so far, or NULL. */
 static void add_freeze(const struct list_comparison *x, struct imported_freeze f,
                        const struct stored_freeze *last, const char *conflict)
 {
-    struct memory_pool *pool = x->given->pool;
+    static const enum freeze_field kept[] = {FREEZE_KIND, FREEZE_OWNER, FREEZE_RANK};
+    struct memory_pool            *pool = x->given->pool;
     if (why_case_is_closed(x) != NULL) conflict = why_case_is_closed(x);
+    for (size_t i = 0; last != NULL && i < COUNT_OF(kept); i++)
+        if (f.of[kept[i]][0] == 0) f.of[kept[i]] = last->freeze.of[kept[i]];
+    if (last != NULL) f.thing_id = last->freeze.thing_id;
     case_list_revision_note(
         x->item, COL_ASSETS, NULL,
         (struct import_change){.before = last == NULL ? "" : describe_freeze(pool, &last->freeze),
                                describe_freeze(pool, &f),
                                conflict});
-    if (last != NULL) f.of[FREEZE_ASSET] = last->thing;
-    if (last != NULL && f.of[FREEZE_KIND][0] == 0) f.of[FREEZE_KIND] = last->freeze.of[FREEZE_KIND];
     if (conflict == NULL) plan_freeze(x, &f);
 }
 
@@ -311,7 +331,6 @@ static void correct_freeze(const struct list_comparison *x, const struct importe
 {
     struct imported_freeze corrected = f->freeze;
     bool                   is_changed = false;
-    corrected.of[FREEZE_ASSET] = f->thing;
     corrected.place = given->place;
     for (size_t field = FREEZE_KIND; field < FREEZE_FIELDS; field++) {
         const struct import_value in_force = {f->freeze.of[field], f->setters[field]};
@@ -324,13 +343,15 @@ static void correct_freeze(const struct list_comparison *x, const struct importe
     if (is_changed) plan_freeze(x, &corrected);
 }
 
-static bool was_day_corrected(const struct stored_case *s, const char *thing, struct date day)
+/* Whether the cell's day is that of one of the freeze's entries in this state. */
+static bool had_day(const struct stored_case *s, const struct imported_freeze *given,
+                    enum manual_entry_state state)
 {
-    POOL_EACH(e, s->entries)
-        if (e->kind == EVENT_PRESERVED && e->state == ENTERED_REPLACED &&
-            days_since_1970_or_zero(e->on) == date_to_days(day) &&
-            strcmp(stored_case_entry_field(s, e, "thing"), thing) == 0)
+    FREEZE_TERM_EACH(term, case_property_list(s->history), given->freeze_id) {
+        const struct manual_entry *e = stored_case_find_entry(s, term->record);
+        if (e != NULL && e->state == state && is_same_day_or_blank(given->of[FREEZE_ON], term->on))
             return true;
+    }
     return false;
 }
 
@@ -346,35 +367,56 @@ static bool is_renewal(const struct stored_case *s, const struct imported_freeze
         return false;
     return date_to_days(on) - date_to_days(old_on) >= DAYS_BEFORE_RENEWAL_MIN &&
            strcmp(given->of[FREEZE_UNTIL], old[FREEZE_UNTIL]) > 0 &&
-           !was_day_corrected(s, last->thing, on);
+           !had_day(s, given, ENTERED_REPLACED);
 }
 
 static void compare_freeze(const struct list_comparison *x, struct imported_freeze given)
 {
-    const struct asset_entries e = stored_case_find_asset(x->stored, given.of[FREEZE_ASSET]);
-    const char                *by_staff = import_comparison_conflict(SET_BY_STAFF);
-    const char                *on = given.of[FREEZE_ON];
-    const bool is_revoked = e.revoked != NULL && is_same_day_or_blank(&given, e.revoked, FREEZE_ON);
-    if (e.freeze == NULL) {
-        add_freeze(x, given, NULL, is_revoked ? by_staff : NULL);
-        return;
-    }
-    forget_earlier_freezes(x->stored, e.freeze, &given);
-    const bool has_other_days = !is_same_day_or_blank(&given, e.freeze, FREEZE_ON) ||
-                                !is_same_day_or_blank(&given, e.freeze, FREEZE_UNTIL);
-    if (has_other_days && e.release != NULL)
-        add_freeze(x, given, e.freeze,
-                   strcmp(on, e.release->freeze.of[FREEZE_ON]) > 0
-                       ? NULL
-                       : "该财产已登记解除查封：再次查封的，请填写新的查封日");
-    else if (has_other_days && is_renewal(x->stored, &given, e.freeze))
-        add_freeze(x, given, e.freeze, is_revoked ? by_staff : NULL);
-    else correct_freeze(x, &given, e.freeze);
+    const struct loan_history    *h = x->stored->history;
+    const struct property_entry  *term = find_newest_term(h, given.freeze_id);
+    const struct property_freeze *f = property_freeze_by_id(case_property_list(h), given.freeze_id);
+    const char                   *by_staff = import_comparison_conflict(SET_BY_STAFF);
+    if (term == NULL || f == NULL) return add_freeze(x, given, NULL, by_staff);
+    const struct stored_freeze last = stored_case_read_freeze(x->stored, term);
+    forget_other_terms(h, term, &given);
+    const bool has_other_days = !is_same_day_or_blank(given.of[FREEZE_ON], term->on) ||
+                                !is_same_day_or_blank(given.of[FREEZE_UNTIL], term->until);
+    if (has_other_days && f->end == FREEZE_END_RELEASED)
+        add_freeze(x, given, &last, "该财产已登记解除查封：再次查封的，请填写新的查封日");
+    else if (has_other_days && is_renewal(x->stored, &given, &last))
+        add_freeze(x, given, &last, had_day(x->stored, &given, ENTERED_REVOKED) ? by_staff : NULL);
+    else if (last.freeze.replaced_record[0] != 0) correct_freeze(x, &given, &last);
+    else if (has_other_days)
+        add_freeze(x, given, &last, "该查封由法院告知，或登记在同案另一笔贷款下：本行不予更改");
 }
 
 void case_list_revision_compare_freezes(struct imported_case *given, struct case_revision *r,
                                         struct import_item *item)
 {
     const struct list_comparison x = {given, r, r->stored, item};
-    POOL_EACH(f, given->freezes) compare_freeze(&x, *f);
+    const struct property_list  *list = case_property_list(r->stored->history);
+    freeze_pairing_find(given, list);
+    POOL_EACH(cell, given->freezes) {
+        if (cell->freeze_id[0] != 0) {
+            compare_freeze(&x, *cell);
+            continue;
+        }
+        case_gap_complete_new_freeze(cell);
+        freeze_pairing_name_new(given, list, cell);
+        add_freeze(&x, *cell, NULL, NULL);
+    }
+}
+
+void case_list_revision_name_freezes(struct imported_case *given, const struct loan_history *h)
+{
+    const struct property_list empty = {0}, *list = h == NULL ? &empty : case_property_list(h);
+    typeof(given->freezes)     added = {0};
+    freeze_pairing_find(given, list);
+    POOL_EACH(cell, given->freezes) {
+        if (cell->freeze_id[0] != 0 && freeze_pairing_is_known(list, cell)) continue;
+        case_gap_complete_new_freeze(cell);
+        freeze_pairing_name_new(given, list, cell);
+        POOL_APPEND(given->pool, added, cell);
+    }
+    given->freezes = added;
 }

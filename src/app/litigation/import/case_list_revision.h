@@ -15,3 +15,6 @@ void case_list_revision_compare_parties(struct imported_case *given, struct case
                                         struct import_item *item);
 void case_list_revision_compare_freezes(struct imported_case *given, struct case_revision *r,
                                         struct import_item *item);
+/* Gives a new case's freezes their identifiers, and drops those that its loan has already. `h` is
+ * the loan's history, or NULL if the loan is new too. */
+void case_list_revision_name_freezes(struct imported_case *given, const struct loan_history *h);

@@ -228,21 +228,34 @@ static void decode_parties(struct imported_case *c, const struct import_row *row
     }
 }
 
+/* A row that adds a party may repeat the case's other cells. */
+static bool is_repeated_beside_party(const struct imported_case *c, const struct import_row *row,
+                                     const struct imported_freeze *f, size_t earlier_n)
+{
+    if (row->cells[COL_GUARANTORS].n + row->cells[COL_PARTY].n == 0) return false;
+    for (size_t i = 0; i < earlier_n; i++) {
+        size_t field = 0;
+        while (field < FREEZE_FIELDS && strcmp(c->freezes.all[i].of[field], f->of[field]) == 0)
+            field++;
+        if (field == FREEZE_FIELDS) return true;
+    }
+    return false;
+}
+
 static void decode_freezes(struct imported_case *c, const struct import_row *row)
 {
+    const size_t earlier_n = c->freezes.n;
     if (row->cells[COL_ASSETS].n == 0) return;
     require_one_each(c, row, COL_ASSETS, COL_ASSET_KINDS);
     require_one_each(c, row, COL_ASSETS, COL_FROZEN_UNTIL);
     if (row->cells[COL_FROZEN].n > 1) require_one_each(c, row, COL_ASSETS, COL_FROZEN);
     for (size_t i = 0; i < row->cells[COL_ASSETS].n; i++) {
-        struct imported_freeze f = {.replaced_record = "", .place = c->freezes.n + 1};
+        struct imported_freeze f = {
+            .replaced_record = "", .thing_id = "", .freeze_id = "", .place = c->freezes.n + 1};
         for (size_t field = 0; field < FREEZE_FIELDS; field++)
             f.of[field] = import_row_value(row, COL_ASSETS + field, i);
-        bool is_unclear = f.of[FREEZE_ASSET][0] == 0;
-        POOL_EACH(other, c->freezes)
-            is_unclear |= strcmp(other->of[FREEZE_ASSET], f.of[FREEZE_ASSET]) == 0;
-        if (is_unclear) FAULT(COL_ASSETS, "名称重复或空缺：请写明各项财产的区别");
-        POOL_APPEND(c->pool, c->freezes, &f);
+        if (f.of[FREEZE_ASSET][0] == 0) FAULT(COL_ASSETS, "名称空缺：请写明各项财产");
+        if (!is_repeated_beside_party(c, row, &f, earlier_n)) POOL_APPEND(c->pool, c->freezes, &f);
     }
 }
 

@@ -42,11 +42,20 @@ struct imported_party {
     bool                     is_in_party_columns; /* of that row: COL_PARTY and those after it */
 };
 /* In the order of the columns from COL_ASSETS on. */
-enum freeze_field { FREEZE_ASSET, FREEZE_KIND, FREEZE_ON, FREEZE_UNTIL, FREEZE_FIELDS };
+enum freeze_field {
+    FREEZE_ASSET,
+    FREEZE_KIND,
+    FREEZE_ON,
+    FREEZE_UNTIL,
+    FREEZE_OWNER,
+    FREEZE_RANK,
+    FREEZE_FIELDS
+};
 struct imported_freeze {
     const char *of[FREEZE_FIELDS];
-    const char *replaced_record; /* of the entry that this one corrects, or "" */
-    size_t      place;           /* from 1 */
+    const char *replaced_record;      /* of the entry that this one corrects, or "" */
+    const char *thing_id, *freeze_id; /* "" until freeze_pairing.h has set them */
+    size_t      place;                /* from 1 */
 };
 struct imported_fault {
     size_t                   column; /* or IMPORT_WHOLE_ROW */

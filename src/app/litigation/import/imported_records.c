@@ -162,16 +162,22 @@ static enum gz_err revise_steps(struct case_writer *w)
     return GZ_OK;
 }
 
+/* A correction keeps the name and the identifiers of its entry, which may have none. */
 static enum gz_err add_freeze(struct case_writer *w, const struct imported_freeze *f)
 {
     struct imported_event e = {"preserved", .day = f->of[FREEZE_ON]};
-    if (w->stored != NULL)
-        POOL_EACH(entry, w->stored->entries)
-            if (strcmp(entry->record, f->replaced_record) == 0) e.replaced = entry;
-    add_field(&e.fields, "thing", f->of[FREEZE_ASSET]);
+    if (f->replaced_record[0] != 0) {
+        e.replaced = stored_case_find_entry(w->stored, f->replaced_record);
+        add_field(&e.fields, "suit", e.replaced->suit);
+    } else {
+        add_field(&e.fields, "thing", f->of[FREEZE_ASSET]);
+        add_field(&e.fields, "thing_id", f->thing_id);
+        add_field(&e.fields, "freeze_id", f->freeze_id);
+    }
     add_field(&e.fields, "thing_kind", f->of[FREEZE_KIND]);
     add_field(&e.fields, "until", f->of[FREEZE_UNTIL]);
-    if (e.replaced != NULL) add_field(&e.fields, "suit", e.replaced->suit);
+    add_field(&e.fields, "thing_owner", f->of[FREEZE_OWNER]);
+    add_field(&e.fields, "freeze_rank", f->of[FREEZE_RANK]);
     return add_event(w, &e);
 }
 

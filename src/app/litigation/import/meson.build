@@ -14,6 +14,7 @@ app_sources += files(
   'case_rules.c',
   'contract_search.c',
   'equal_balances.c',
+  'freeze_pairing.c',
   'import_balances.c',
   'import_bundle.c',
   'zero_choice.c',

@@ -13,11 +13,13 @@
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/history/debt/plan_status.h"
+#include "app/litigation/history/state/case_property.h"
 #include "app/litigation/import/ledger_parties.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "base/case_number.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/property/property_state.h"
 #include "store/litigation/suit_handover.h"
 
 /* These stand for a field's name. */
@@ -291,51 +293,37 @@ static void read_steps_of_others(struct stored_case *s)
 
 /* --- freezes ---------------------------------------------------------------------------------- */
 
-static void read_freezes(struct stored_case *s)
+const struct manual_entry *stored_case_find_entry(const struct stored_case *s, const char *record)
 {
-    static const char *const fields[FREEZE_FIELDS] = {"thing", "thing_kind", day_field, "until"};
-    POOL_EACH(e, s->entries) {
-        const bool is_release = e->kind == EVENT_RELEASED && is_in_force(e);
-        const bool is_freeze = e->kind == EVENT_PRESERVED &&
-                               (is_in_force(e) || was_revoked_by_staff(e)) &&
-                               (e->suit[0] == 0 || strcmp(e->suit, s->row.reference) == 0);
-        if (!is_release && !is_freeze) continue;
-        struct stored_freeze f = {.freeze.replaced_record = e->record,
-                                  .is_revoked = !is_in_force(e),
-                                  .is_release = is_release};
-        for (size_t i = 0; i < FREEZE_FIELDS; i++) {
-            const struct import_value value = read_entry_value(s, e, fields[i]);
-            f.freeze.of[i] = value.text;
-            f.setters[i] = value.setter;
-        }
-        f.thing = f.freeze.of[FREEZE_ASSET];
-        const char *name = loan_history_asset_name(s->history, f.thing);
-        if (name[0] != 0) f.freeze.of[FREEZE_ASSET] = name;
-        POOL_APPEND(&s->pool, s->freezes, &f);
-    }
+    POOL_EACH(e, s->entries)
+        if (strcmp(e->record, record) == 0) return e;
+    return NULL;
 }
 
-bool stored_case_freeze_is_of(const struct stored_freeze *f, const char *asset)
+struct stored_freeze stored_case_read_freeze(struct stored_case          *s,
+                                             const struct property_entry *term)
 {
-    return strcmp(f->freeze.of[FREEZE_ASSET], asset) == 0 || strcmp(f->thing, asset) == 0;
-}
-
-struct asset_entries stored_case_find_asset(const struct stored_case *s, const char *asset)
-{
-    struct asset_entries found = {0};
-    POOL_EACH(f, s->freezes) {
-        const struct stored_freeze **newest = f->is_release   ? &found.release
-                                              : f->is_revoked ? &found.revoked
-                                                              : &found.freeze;
-        if (stored_case_freeze_is_of(f, asset) &&
-            (*newest == NULL ||
-             strcmp(f->freeze.of[FREEZE_ON], (*newest)->freeze.of[FREEZE_ON]) >= 0))
-            *newest = f;
-    }
-    if (found.freeze != NULL && found.release != NULL &&
-        strcmp(found.release->freeze.of[FREEZE_ON], found.freeze->freeze.of[FREEZE_ON]) < 0)
-        found.release = NULL;
-    return found;
+    static const char *const      fields[FREEZE_FIELDS] = {"thing", "thing_kind",  day_field,
+                                                           "until", "thing_owner", "freeze_rank"};
+    const struct manual_entry    *e = stored_case_find_entry(s, term->record);
+    const struct property_freeze *whole =
+        property_freeze_by_id(case_property_list(s->history), term->freeze);
+    const bool           is_waiting = whole != NULL && whole->is_waiting;
+    struct stored_freeze f = {
+        .freeze = {{term->name, "", copy_day(s, term->on), copy_day(s, term->until), term->owner,
+                    is_waiting ? RANK_WAITING : RANK_FIRST},
+                   e == NULL ? "" : e->record,
+                   term->thing,
+                   .freeze_id = term->freeze}};
+    if (term->kind != CHOICE_NONE)
+        f.freeze.of[FREEZE_KIND] =
+            manual_entry_field_by_key("kind")->choice_labels[term->kind - FROZEN_DEPOSIT];
+    for (size_t i = 0; e != NULL && i < FREEZE_FIELDS; i++)
+        f.setters[i] = read_entry_value(s, e, fields[i]).setter;
+    /* An entry without a rank counts as a first freeze, and only staff promote a waiting one. */
+    if (f.setters[FREEZE_RANK] == SET_BY_NOBODY) f.setters[FREEZE_RANK] = f.setters[FREEZE_ASSET];
+    if (is_waiting != term->is_waiting) f.setters[FREEZE_RANK] = SET_BY_STAFF;
+    return f;
 }
 
 /* --- the balance, the totals and the write-off ------------------------------------------------ */
@@ -503,7 +491,6 @@ enum gz_err stored_case_read_suit(struct stored_case *s, const struct litigation
     TRY(manual_entries_read(l->db, &s->facts, &s->entries));
     read_steps(s);
     read_steps_of_others(s);
-    read_freezes(s);
     read_judgment_entries(s);
     read_totals(s);
     TRY(ledger_parties_read(s, l));

@@ -15,10 +15,9 @@ struct stored_party {
     bool                  is_sued;
 };
 struct stored_freeze {
-    struct imported_freeze freeze; /* replaced_record is its own entry's */
+    /* replaced_record is its own entry's, or "" if a court or another loan has the entry. */
+    struct imported_freeze freeze;
     enum import_setter     setters[FREEZE_FIELDS];
-    const char            *thing; /* as its entry names the asset */
-    bool                   is_revoked, is_release;
 };
 
 /* clang-format off */
@@ -34,10 +33,9 @@ struct stored_case {
     /* stored_case_read_suit sets the rest. */
     struct suit           row;
     struct account        officer;
-    struct imported_case  in_force; /* its values; the parties and freezes follow */
+    struct imported_case  in_force; /* its values; the parties follow */
     enum import_setter    setters[CASE_VALUES];
     struct { struct stored_party *all; size_t n; }  parties;
-    struct { struct stored_freeze *all; size_t n; } freezes; /* every entry, in order */
     const struct manual_entry *steps[IMPORTED_STEPS]; /* in force, or NULL */
     /* The days and numbers of the enforcements before the present one, and how the last ended. */
     struct { const char **all; size_t n; const char *ended_on, *end; } earlier;
@@ -75,9 +73,9 @@ static inline struct import_value stored_case_value(const struct stored_case *s,
 const char *stored_case_entry_field(const struct stored_case *s, const struct manual_entry *e,
                                     const char *field);
 
-/* The newest of an asset's entries, or NULL. A release counts only if no freeze has followed it. */
-struct asset_entries {
-    const struct stored_freeze *freeze, *release, *revoked;
-};
-struct asset_entries stored_case_find_asset(const struct stored_case *s, const char *asset);
-bool                 stored_case_freeze_is_of(const struct stored_freeze *f, const char *asset);
+/* Returns the loan's entry with this evidence number, or NULL. */
+const struct manual_entry *stored_case_find_entry(const struct stored_case *s, const char *record);
+/* Reads an entry in force of the case's list of property as a row would state it. */
+struct property_entry;
+struct stored_freeze stored_case_read_freeze(struct stored_case          *s,
+                                             const struct property_entry *term);

@@ -36,9 +36,12 @@ const outcome = computed(() => {
     counted(saved.value, '已登记 '),
     counted(repeated, '其中 ', '此前已登记，未重复记录'),
     counted(warned, '其中 ', '开庭时间冲突'),
+    counted(table.rows.filter(table.isSkipped), '另有 ', '重复，未再登记'),
   ].join('')
 })
-const unticked = computed(() => table.rows.filter((row) => isOpen(row) && !table.isTicked(row)))
+const unticked = computed(() =>
+  table.rows.filter((row) => isOpen(row) && !table.isTicked(row) && !table.isSkipped(row)),
+)
 const close = () => {
   forget()
   emit('close', outcome.value && `${props.step.name}：${outcome.value}`)

@@ -5,7 +5,7 @@ import { saveFile } from '../../common/client'
 import { choiceLabel } from '../ui/choice-labels'
 import type { Field } from '../ui/types'
 import { hasSeveralCells } from './pasted-cells'
-import { describeRow, isOpen, type ProgressRow, type ProgressTable } from './table'
+import { describeRow, describeThing, isOpen, type ProgressRow, type ProgressTable } from './table'
 
 /** One suit, defendant or entry. The cells are plain controls, since a table can have a thousand. */
 const props = defineProps<{ table: ProgressTable; row: ProgressRow }>()
@@ -23,6 +23,10 @@ const name = computed(() =>
 )
 const labelOf = (field: Field) => `${name.value} ${field.label}`
 const thingsId = useId()
+const thingNames = computed(
+  () => new Set(props.row.things?.flatMap((one) => (one.gone_on === undefined ? one.name : []))),
+)
+const match = computed(() => props.table.matchOf(props.row))
 const control = (event: Event) => event.target as HTMLInputElement
 const type = (field: Field, event: Event) =>
   props.table.type(props.row, field.key, control(event).value)
@@ -87,12 +91,14 @@ const typeText = (field: Field, event: Event) => {
           {{ row.case_no }} <span class="contract">{{ row.contract_no }}</span>
         </p>
         <p v-if="row.thing || row.note" class="subject">
-          <span translate="no">{{ row.thing }}</span> <span class="note">{{ row.note }}</span>
+          <span translate="no">{{ describeThing(row) }}</span>
+          <span class="note">{{ row.note }}</span>
         </p>
         <datalist v-if="row.things" :id="thingsId">
-          <option v-for="thing in new Set(row.things)" :key="thing" :value="thing" />
+          <option v-for="thing in thingNames" :key="thing" :value="thing" />
         </datalist>
-        <p v-if="row.remark && !row.saved" class="note soon">{{ row.remark }}</p>
+        <p v-if="match.skipped" class="note">{{ match.skipped }}</p>
+        <p v-else-if="row.remark && !row.saved" class="note soon">{{ row.remark }}</p>
       </th>
       <td v-if="!row.act" :colspan="cells.length || 1" class="soft">{{ row.not }}</td>
       <td v-for="(field, i) in row.act && cells" :key="i" :class="[field?.kind, field?.key]">
@@ -140,6 +146,29 @@ const typeText = (field: Field, event: Event) => {
           @change="table.tidy(row, field)"
           @paste="paste(field, $event)"
         />
+      </td>
+    </tr>
+    <tr v-if="isTicked && match.choices" class="refused">
+      <td />
+      <td :colspan="cells.length + 1">
+        <label class="question"
+          ><span class="soon">本案已有同名财产，本行是</span>
+          <select
+            :value="table.pickOf(row) ?? ''"
+            :aria-label="`${name} 同名财产`"
+            @change="table.type(row, 'pick', control($event).value)"
+          >
+            <option value="">请选择</option>
+            <option
+              v-for="{ pick, label } in match.choices"
+              :key="pick"
+              :value="pick"
+              translate="no"
+            >
+              {{ label }}
+            </option>
+          </select></label
+        >
       </td>
     </tr>
     <tr v-if="row.warning" class="refused" data-remarked>

@@ -6,6 +6,7 @@ import type { components } from '../../api/bank'
 import { caseNumberKey, readCaseNumber, stepAllowsNumber } from '../../common/case-number'
 import { normalise } from '../suits/views'
 import type { Field, Values } from '../ui/types'
+import { WAITING } from './named-things'
 import { readCells, readChoice, readDay, readTime, splitCells, splitList } from './pasted-cells'
 
 type Row = components['schemas']['ProgressRow'] & { key: string }
@@ -30,7 +31,7 @@ export interface ListQuestion {
 export interface ListColumn {
   title: string
   /** What the column tells about a line's case. */
-  finds?: 'contract' | 'number' | 'name' | 'party' | 'thing'
+  finds?: 'contract' | 'number' | 'name' | 'party' | 'thing' | 'owner'
   /** The key of the field that it fills, or ''. */
   field: string
 }
@@ -62,6 +63,7 @@ const FINDING_HEADINGS = [
   ['number', /^(原|一审|诉讼|审判|执行依据|执行)(案号|文号)$|^案号$/],
   ['party', /^受送达人/],
   ['thing', /^(保全|查封|冻结)?财产(名称)?$|^标的物$/],
+  ['owner', /^(财产)?(所有权?|产权|权属)人$|^户名$/],
   ['name', /^(被告人?|被执行人|被申请人|借款人|当事人|客户)(姓名|名称)?$|^姓名$/],
 ] as const
 /** Further headings of a field, by its key or by event and key. 日期 and 时间 are left off. */
@@ -83,6 +85,8 @@ const HEADINGS: Record<string, string[]> = {
   how: ['结案方式'],
   thing: ['财产名称', '保全财产', '查封财产', '冻结财产', '标的物'],
   kind: ['财产种类', '财产类型'],
+  owner: ['所有人', '财产所有人', '所有权人', '产权人', '权属人', '户名'],
+  rank: ['轮候', '是否轮候', '轮候查封', '是否首封', '顺位', '查封顺位', '冻结顺位'],
   measure: ['执行措施'],
   payment_code: ['缴费码', '交款码', '缴款识别码'],
   way: ['适用程序', '程序'],
@@ -187,7 +191,9 @@ const readColumns = (
   const isTaken = (key: string) => Object.values(q.chosenFields).includes(key)
   return guessed.map(({ field, finds, title }, i): ListColumn => {
     const own = q.chosenFields[i] ?? (isContested(field) || isTaken(field) ? '' : field)
-    return { title, field: own, finds: onlyFills(own) ? undefined : finds }
+    // A column of debtors that the officer takes for the owners goes on finding the cases.
+    const isNeeded = !onlyFills(own) || (own === 'owner' && finds === 'name')
+    return { title, field: own, finds: isNeeded ? finds : undefined }
   })
 }
 
@@ -216,15 +222,19 @@ interface Clues {
   /** The names of those who were served. */
   parties: string[]
   thing?: string
+  owner?: string
 }
-/** A line concerns the freeze that it names, or without a name its suit's only one. */
-const findFreezes = (fitting: Sought[], { thing }: Clues): Found => {
-  const named = fitting.filter(({ row }) => thing && normalise(row.thing ?? '') === thing)
-  if (named.length) return { rows: named.map(({ row }) => row) }
-  if (thing) return ask('财产与已登记的不符', fitting)
-  return countSuits(fitting) < fitting.length
-    ? ask('未写明是哪项财产', fitting)
-    : { rows: fitting.map(({ row }) => row) }
+/** A line concerns one freeze: the only one of its name and owner, or else of its case. */
+const findFreezes = (fitting: Sought[], { thing, owner }: Clues): Found => {
+  const freezes = fitting.filter(({ row }) => row.thing)
+  const named = freezes.filter(
+    ({ row }) =>
+      (!thing || normalise(row.thing!) === thing) &&
+      (!owner || !row.owners || row.owners.split('、').map(normalise).includes(owner)),
+  )
+  if (!named.length) return ask('财产与已登记的不符', freezes)
+  if (named.length > 1) return ask(thing ? '有同名财产' : '未写明是哪项财产', named)
+  return { rows: named.map(({ row }) => row) }
 }
 /** Of a service's rows, a line concerns those of the defendants that it names. */
 const findDefendants = (fitting: Sought[], { parties }: Clues): Found => {
@@ -278,12 +288,21 @@ const findRows = (all: Sought[], clues: Clues, otherNames: Set<string>): Found =
   return findWithinSuits(whole, clues)
 }
 
+/** 是 and 否 mean nothing without their heading. */
+const readRank = (heading: string, cell = '') => {
+  if (!/^[是否]$/.test(cell) || !/轮候|首封/.test(heading)) return cell
+  return (cell === '是') === heading.includes(WAITING) ? WAITING : '首封'
+}
+
 const readValues = (q: ListQuestion, columns: ListColumn[], cells: string[]): Values => {
   const filled = columns.flatMap((column, i): [Field, string][] => {
     const field = q.fields.find(({ key }) => key === column.field)
-    return field && cells[i] ? [[field, cells[i]]] : []
+    const cell = column.field === 'rank' ? readRank(column.title, cells[i]) : cells[i]
+    return field && cell ? [[field, cell]] : []
   })
   const values = readCells(filled, q.fields, q.today)
+  if (q.fields.some(({ key }) => key === 'rank') && /[（(]轮候/.test(values.thing ?? ''))
+    values.rank ??= WAITING
   const kinds = q.fields.find(({ key }) => key === 'fee_kind')?.choices ?? []
   const sums = columns.find(({ field }) => field === 'sum')
   const kindInHeading = sums && values.sum && readChoice(kinds, stem(sums.title))
@@ -364,6 +383,7 @@ const readByClues = (q: ListQuestion): PastedList => {
       names: [...namesUnder('name'), ...namesUnder('party')],
       parties: namesUnder(namesServed),
       thing: under('thing').map(normalise).find(Boolean),
+      owner: under('owner').map(normalise).find(Boolean),
     }
     const found = findRows(sought, clues, otherNames)
     const numberDoubt =

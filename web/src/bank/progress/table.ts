@@ -5,6 +5,7 @@ import type { ApiError } from '../../common/client'
 import { formatYuan } from '../../common/format'
 import { sendAction } from '../ui/send-action'
 import { askedFields, type Field, type Values } from '../ui/types'
+import { matchFreezes, matchMeasures, type ThingMatch } from './named-things'
 import { describeUnreadValue, readCells, readValue } from './pasted-cells'
 import { readList, type ListLine } from './pasted-list'
 
@@ -38,11 +39,14 @@ export interface ProgressRow extends ServedRow {
 }
 
 export const isOpen = (row: ProgressRow): boolean => !!row.act && !row.saved
+export const describeThing = ({ owners, thing }: ServedRow): string =>
+  [owners, thing].filter(Boolean).join('：')
 export const describeRow = (row: ServedRow): string =>
   [
     row.party ?? row.defendants.join('、'),
     row.case_no ?? row.contract_no ?? row.reference,
-    row.thing,
+    describeThing(row),
+    row.thing && row.note,
     !row.case_no && row.claim && `标的额 ${formatYuan(row.claim)}`,
   ]
     .filter(Boolean)
@@ -58,6 +62,23 @@ const mayBeShared = ({ kind, key }: Field) =>
 
 export const nameOf = ({ label }: Field): string => label.replace(/（.*/, '')
 
+/** A table's row names its thing in words, and is asked only if those leave a doubt. */
+const withNamedThing = (row: ServedRow, event: string): ServedRow => {
+  if (!row.things || !row.act?.fields) return row
+  const fields = row.act.fields.flatMap((field): Field[] => {
+    const { key, label } = field
+    if (key === 'pick' || key === 'owner' || field.when?.key === 'pick') return []
+    if (key !== 'thing') return [field]
+    return event === 'preserved'
+      ? [
+          { key, label },
+          { key: 'owner', label: '所有人', optional: true },
+        ]
+      : [{ key, label, optional: true }]
+  })
+  return { ...row, act: { ...row.act, fields } }
+}
+
 const columnsOf = (rows: ServedRow[]): Field[] => {
   const byKey = new Map<string, Field>()
   const forms = rows.map((row) => row.act?.fields ?? []).sort((a, b) => b.length - a.length)
@@ -71,10 +92,12 @@ const columnsOf = (rows: ServedRow[]): Field[] => {
 
 export const createProgressTable = (
   step: ProgressStep,
-  served: ServedRow[],
+  asServed: ServedRow[],
   today: string,
   otherNames: string[] = [],
 ) => {
+  const served = asServed.map((row) => withNamedThing(row, step.event))
+  const isOfFreezes = step.event === 'preserved'
   let rowsMade = 0
   const makeRow = (row: ServedRow, own?: Partial<ProgressRow>) =>
     shallowReactive<ProgressRow>({
@@ -146,11 +169,19 @@ export const createProgressTable = (
   }
   const list = computed(() => readList({ ...known, ...pasted }))
 
-  /** A suit's different lines that are not saved yet. Each needs an open row of its own. */
+  /**
+   * A suit's lines that are not saved yet. Each needs an open row of its own. Two equal lines are one
+   * measure, but they are two freezes, since a debtor may have two accounts of one name.
+   */
   const waitingLinesOf = (first: ProgressRow) => {
-    const seen = new Set(rowsOfSuit(first).map((row) => row.savedLine))
+    const seen = rowsOfSuit(first).map((row) => row.savedLine)
     const own = list.value.lines.filter((line) => line.rows.includes(first))
-    return own.filter(({ text }) => !seen.has(text) && seen.add(text))
+    return own.filter(({ text }) => {
+      const at = seen.indexOf(text)
+      if (!isOfFreezes) seen.push(text)
+      else if (at >= 0) seen.splice(at, 1)
+      return at < 0
+    })
   }
   const fitRowsToList = () => {
     for (const first of firstRows.filter((row) => row.act)) {
@@ -181,13 +212,17 @@ export const createProgressTable = (
   const isSelective = computed(() => !!pasted.text.trim() || rows.some((row) => row.proposed))
   const hasInput = (row: ProgressRow) =>
     !!lineOf(row) || !!row.paper || Object.values(row.typed).some(Boolean)
-  const isMeant = (row: ProgressRow) => isOpen(row) && (!isSelective.value || hasInput(row))
+  const isSkipped = (row: ProgressRow) => !!matchOf(row).skipped
+  const isMeant = (row: ProgressRow) =>
+    isOpen(row) && !isSkipped(row) && (!isSelective.value || hasInput(row))
   const isTicked = (row: ProgressRow) => isOpen(row) && (row.tick ?? (isMeant(row) && !row.remark))
   const ticked = computed(() => rows.filter(isTicked))
   const hasAllTicked = computed(() => !!ticked.value.length && rows.filter(isMeant).every(isTicked))
   /** A list may have news for a step that is known already, such as a hearing's new day. */
   const isFinished = () =>
-    rows.every((row) => (row.saved ? !row.warning : row.remark && !row.tick && !hasInput(row)))
+    rows.every((row) =>
+      row.saved ? !row.warning : isSkipped(row) || (row.remark && !row.tick && !hasInput(row)),
+    )
   const toggleAll = () => {
     const tick = !hasAllTicked.value
     for (const row of rows)
@@ -203,14 +238,16 @@ export const createProgressTable = (
       .filter(Boolean)
       .join('；')
   }
-  const valueOf = (row: ProgressRow, { key, kind, known }: Field): string => {
+  const ownValueOf = (row: ProgressRow, { key, kind }: Field): string | undefined => {
     if (row.saved) return row.saved[key] ?? ''
     if (kind === 'file') return row.paper?.name ?? ''
     const listed = key === 'reason' ? sourceOf(row) : lineOf(row)?.values[key]
     // A blank in a pasted column is the row's own value too, which no shared one replaces.
-    const own = row.typed[key] ?? (listed || row.proposed?.[key] || listed)
-    return own ?? (isTicked(row) ? shared[key] || known || '' : '')
+    return row.typed[key] ?? (listed || row.proposed?.[key] || listed)
   }
+  const sharedValueOf = ({ key, known }: Field) => shared[key] || known || ''
+  const valueOf = (row: ProgressRow, field: Field): string =>
+    ownValueOf(row, field) ?? (isTicked(row) ? sharedValueOf(field) : '')
   const valuesOf = (row: ProgressRow, fields: Field[]): Values =>
     Object.fromEntries(
       fields.map((field) => [field.key, readValue(field, valueOf(row, field), today)]),
@@ -234,7 +271,8 @@ export const createProgressTable = (
 
   /** A merged cell and an empty one are copied alike, so only the officer can tell which it was. */
   const valueAboveBlank = (row: ProgressRow, field: Field) => {
-    if (field.key === 'reason' || valueOf(row, field)) return undefined
+    // Lists mark only the freezes that wait, so a blank rank is no merged cell.
+    if (field.key === 'reason' || field.key === 'rank' || valueOf(row, field)) return undefined
     return (field.key in row.typed ? row : lineOf(row))?.above[field.key]
   }
   /** A sum that is merged over several rows is owed once, so it is never repeated. */
@@ -294,6 +332,53 @@ export const createProgressTable = (
     return ''
   }
 
+  /* --- the things that the rows name ---------------------------------------------------------- */
+
+  /** What a row would say if it were ticked, without its source. */
+  const statementOf = (row: ProgressRow): Values =>
+    Object.fromEntries(
+      textColumns
+        .filter(({ key }) => key !== 'reason')
+        .map((field) => [
+          field.key,
+          readValue(field, ownValueOf(row, field) ?? sharedValueOf(field), today),
+        ]),
+    )
+  /** The loans of one case share their things, so a line that has found them all is written once. */
+  const matches = computed(() => {
+    const all = new Map<ProgressRow, ThingMatch>()
+    const writers = new Map<string, string>()
+    for (const first of firstRows.filter((row) => row.things)) {
+      const own = rowsOfSuit(first)
+        .map((row) => ({ row, values: statementOf(row), tick: row.tick }))
+        .filter(({ values }) => values.thing)
+      const found = (isOfFreezes ? matchFreezes : matchMeasures)(first, own)
+      const earlier: string[] = []
+      for (const [i, { row, values, tick }] of own.entries()) {
+        const said = JSON.stringify([first.case_key ?? first.reference, values])
+        const line = `${said} ${earlier.filter((one) => one === said).length}`
+        earlier.push(said)
+        const writer = writers.get(line)
+        if (!writer && tick !== false) writers.set(line, first.contract_no ?? '')
+        const isTwin = writer !== undefined && !tick && !found[i]!.skipped
+        all.set(row, isTwin ? { skipped: `随同案的 ${writer} 登记，不再重复` } : found[i]!)
+      }
+    }
+    return all
+  })
+  const matchOf = (row: ProgressRow): ThingMatch => (!row.saved && matches.value.get(row)) || {}
+  const pickOf = (row: ProgressRow) => {
+    const { pick, choices } = matchOf(row)
+    return pick ?? choices?.find((one) => one.pick === row.typed.pick)?.pick
+  }
+  /** A row that is sent again, as after a lost answer, must not make a second thing. */
+  const tokens = new Map<string, string>()
+  const tokenOf = (row: ProgressRow) => {
+    const said = JSON.stringify([row.key, statementOf(row), pickOf(row)])
+    if (!tokens.has(said)) tokens.set(said, crypto.getRandomValues(new Uint32Array(4)).join('-'))
+    return tokens.get(said)!
+  }
+
   /* --- what the table refuses by itself ------------------------------------------------------- */
 
   /** Maps the key of each cell that cannot be read to the reason. */
@@ -315,7 +400,8 @@ export const createProgressTable = (
       return `“${nameOf(blank)}”在粘贴的内容中为空，可能是合并单元格：请填写${advice}`
     }
     const lacking = empty.filter((field) => !field.optional)
-    return lacking.length ? `请填写${lacking.map(({ label }) => label).join('、')}` : ''
+    if (lacking.length) return `请填写${lacking.map(({ label }) => label).join('、')}`
+    return matchOf(row).choices && !pickOf(row) ? '请选择本行是哪项财产' : ''
   }
 
   /* --- saving --------------------------------------------------------------------------------- */
@@ -327,7 +413,9 @@ export const createProgressTable = (
     row.refusal = describeFault(row)
     row.isHeldBack = !!row.refusal
     if (row.isHeldBack) return true
-    const action = { ...row.act!, with: { ...row.act!.with, if_new: true } }
+    const pick = pickOf(row)
+    const picked = pick && { pick, token: tokenOf(row) }
+    const action = { ...row.act!, with: { ...row.act!.with, ...picked, if_new: true } }
     try {
       const answer = await sendAction<{ says: string; is_repeated?: boolean; has_clash?: boolean }>(
         `/api/suits/${encodeURIComponent(row.reference)}/${step.route}`,
@@ -380,6 +468,9 @@ export const createProgressTable = (
     hasAllTicked,
     sending,
     isTicked,
+    isSkipped,
+    matchOf,
+    pickOf,
     isFinished,
     toggleAll,
     valueOf,

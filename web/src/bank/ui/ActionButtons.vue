@@ -71,12 +71,12 @@ const isBusy = ref(false)
 const form = ref<HTMLFormElement>()
 const fields = computed(() => askedFields(open.value?.fields ?? [], values))
 /**
- * 所属案件 is not asked of a loan that has only one suit, and the reason for a case number or a
- * second fee only once the server has doubted it.
+ * 所属案件 is not asked of a loan that has only one suit, and the reason for a case number, a second
+ * fee or a long freeze only once the server has doubted it.
  */
 const shownFields = computed(() =>
   fields.value.filter(({ key, label, choices, known }) =>
-    key === 'number_reason' || key === 'fee_reason'
+    ['number_reason', 'fee_reason', 'term_reason'].includes(key)
       ? values[key] || refusal.value.includes(label)
       : !(key === 'suit' && known && choices?.length === 1),
   ),

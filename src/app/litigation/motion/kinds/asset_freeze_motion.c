@@ -2,6 +2,7 @@
  * 财产保全规定#18 */
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "app/litigation/deadline/earliest_deadlines.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
@@ -9,12 +10,15 @@
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/state/case_property.h"
 #include "app/litigation/motion/kinds/motion_builder.h"
 #include "base/refusal.h"
+#include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/property/property_state.h"
 #include "litigation/suit_derived_values.h"
 
 enum {
@@ -69,7 +73,9 @@ struct frozen_asset {
     json_int_t  number; /* the court's, or 0 if staff have entered the freeze */
     const char *name, *kind;
     bool        is_end_assumed;
-    struct date ask_by, until;
+    struct date ask_by, until; /* A waiting freeze has no end. */
+    const char *label;         /* the name as people read it, with what tells it from others */
+    bool        is_waiting;
 };
 struct frozen_assets {
     struct frozen_asset *all;
@@ -89,6 +95,24 @@ static const char *name_of_frozen_asset(const struct motion_builder *d, const st
     return filed[0] != 0 ? filed : row->asset_name;
 }
 
+/* Two accounts may have one name, and the court must know whose freeze it is to renew. */
+static const char *label_of_frozen_asset(const struct loan_history    *h,
+                                         const struct property_freeze *f, const char *name,
+                                         struct memory_pool *pool)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const struct property_list      *list = case_property_list(h);
+    const struct property           *thing = property_by_row(list, f->row);
+    bool                             has_namesake = false;
+    POOL_EACH(other, list->rows)
+        has_namesake |= other != thing && strcmp(other->name, thing->name) == 0;
+    const char *owners = has_namesake ? thing->owners : "";
+    pool->has_failed |=
+        buf_add_all(&text, owners, owners[0] != 0 ? "：" : "", name,
+                    f->is_waiting && strstr(name, "轮候") == NULL ? "（轮候）" : "") != GZ_OK;
+    return pool_copy_string(pool, buf_bytes(&text));
+}
+
 /* Lists the suit's frozen assets, each with the deadline for renewing its freeze. */
 static enum gz_err list_frozen_assets(const struct motion_builder *d, struct frozen_assets *out)
 {
@@ -97,14 +121,18 @@ static enum gz_err list_frozen_assets(const struct motion_builder *d, struct fro
     POOL_EACH(row, rows) {
         const struct loan_event *freeze =
             row->code == LAST_DAY_RENEW ? latest_freeze_of_asset(d, row->asset) : NULL;
-        if (freeze == NULL || needless_freezes_include(row)) continue;
+        const struct property_freeze *f = case_property_freeze(d->context->history, row->asset);
+        if (freeze == NULL || f == NULL || needless_freezes_include(row)) continue;
+        const char               *name = name_of_frozen_asset(d, row);
         const struct frozen_asset asset = {
             asset_number_of_key(d, row->asset),
-            pool_copy_string(&out->pool, bytes_str(name_of_frozen_asset(d, row))),
+            pool_copy_string(&out->pool, bytes_str(name)),
             event_choices[freeze->choice].json_value,
             earliest_deadlines_is_end_assumed(row),
             row->last,
-            row->latest};
+            row->latest,
+            label_of_frozen_asset(d->context->history, f, name, &out->pool),
+            f->is_waiting};
         POOL_APPEND(&out->pool, *out, &asset);
     }
     return pool_check_for_failed_allocation(&out->pool);
@@ -130,7 +158,10 @@ static json_t *frozen_assets_json(const struct motion_builder *d, const struct f
 static json_t *describe_renewal_deadline(const struct motion_builder *d,
                                          const struct frozen_asset   *asset)
 {
-    const struct date                     until = asset->until, ask_by = asset->ask_by;
+    const struct date until = asset->until, ask_by = asset->ask_by;
+    if (asset->is_waiting)
+        return json_sprintf("轮候期间是否须续行，各地做法不一：请在%s前向法院核实。",
+                            format_date_for_display(ask_by).text);
     const struct formatted_amount_or_date end = format_date_for_display(until),
                                           last = format_date_for_display(ask_by);
     if (motion_is_date_before_today(d, until))
@@ -159,11 +190,11 @@ static enum gz_err add_freeze_renewal_form_field(struct motion_builder     *d,
 {
     DEFER(json_unref) json_t *key = freeze_renewal_field_name(asset, asset_index),
                              *hint = describe_renewal_deadline(d, asset);
-    const struct date       until = asset->until;
+    const struct date       until = asset->is_waiting ? asset->ask_by : asset->until;
     const int64_t           left = until.year == 0 ? 0
                                                    : days_since_1970_or_zero(until) -
                                                          days_since_1970_or_zero(d->context->today);
-    const struct form_field field = {json_string_value(key), asset->name,
+    const struct form_field field = {json_string_value(key), asset->label,
                                      TYPED_CHOICE,           .is_optional = true,
                                      .choices = renewals,    .hint = json_string_value(hint)};
     const bool may_end_soon = left >= 0 && (left <= RENEWAL_OFFER_DAYS || asset->is_end_assumed);
@@ -232,7 +263,7 @@ static enum gz_err add_freeze_renewals(struct motion_builder *d, struct assets_t
         DEFER(json_unref) json_t *key =
                                      freeze_renewal_field_name(asset, (size_t)(asset - frozen.all)),
                                  *time = describe_renewal_deadline(d, asset);
-        const char *name = asset->name;
+        const char *name = asset->label;
         if (json_object_get(d->values, json_string_value(key)) == NULL) continue;
         const struct date until = asset->until;
         if (motion_is_date_before_today(d, until))
@@ -240,7 +271,8 @@ static enum gz_err add_freeze_renewals(struct motion_builder *d, struct assets_t
         json_t *text = add_asset_to_freeze(assets, asset->number, name, asset->kind);
         json_array_append_new(
             assets->renewal_lines,
-            JSON_OBJECT_OF(PUT("text", text), PUT_IF(!asset->is_end_assumed, "until", until)));
+            JSON_OBJECT_OF(PUT("text", text),
+                           PUT_IF(!asset->is_end_assumed && !asset->is_waiting, "until", until)));
         motion_show_figure_to_reviewer(d, "续行", NULL, json_incref(text));
         motion_add_reviewer_warning(d, json_sprintf("%s：%s", name, json_string_value(time)));
     }

@@ -511,7 +511,6 @@ enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
             d, json_sprintf("文书另有判项，未写入申请书，请核对金额和被申请人：%s",
                             d->debt.operative_part->further_orders));
     warn_about_title(d);
-    enforcement_property_warn(d);
     TRY(warn_of_unentered_payments(d));
     TRY(warn_of_enforcement_deadline(d));
     enforcement_respondents_list(d, out);
@@ -531,6 +530,7 @@ static enum gz_err write_enforcement_application(struct motion_builder *d)
 {
     DEFER(enforcement_claim_fini) struct enforcement_claim claim = {0};
     TRY(enforcement_claim_make(d, &claim));
+    enforcement_property_warn(d);
     const struct money amount = money_of_fen(claim.amount);
     json_object_set_new(
         d->text, "says",

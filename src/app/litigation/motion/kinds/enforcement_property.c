@@ -2,25 +2,33 @@
 
 #include <string.h>
 
+#include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/state/case_property.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/property/property_state.h"
 #include "litigation/security_wording.h"
 
-static const struct property_freeze *freeze_of(const struct motion_builder *loan,
-                                               const struct property       *p)
+static enum freeze_state state_of_freezes(const struct motion_builder *loan,
+                                          const struct property       *p)
 {
-    return property_main_freeze(case_property_list(loan->context->history), p, loan->day);
+    const struct property_list *list = case_property_list(loan->context->history);
+    return property_freeze_state(property_main_freeze(list, p, loan->day), loan->day);
+}
+
+static bool secures(const struct property *p, const struct motion_builder *loan)
+{
+    return identifier_list_contains(p->secured_loans, bytes_str(loan->context->history->id));
 }
 
 /* A court may have released a thing because it is exempt or another's, so that alone is no lead. */
 static bool is_worth_naming(const struct motion_builder *loan, const struct property *p)
 {
-    if (property_is_gone(p)) return false;
-    return property_freeze_state(freeze_of(loan, p), loan->day) != FREEZE_RELEASED ||
-           p->security != PROPERTY_UNSECURED || date_is_known(p->lead_on);
+    if (property_is_gone(p) || (p->is_undescribed && !secures(p, loan))) return false;
+    return state_of_freezes(loan, p) != FREEZE_RELEASED || secures(p, loan) ||
+           date_is_known(p->lead_on);
 }
 
 static bool is_liable(const struct motion_builder *loan, struct bytes name)
@@ -54,38 +62,47 @@ static enum gz_err name_liable_owners(const struct motion_builder *loan, const s
 static bool belongs_to_stranger(const struct motion_builder *loan, const struct property *p)
 {
     DEFER(wiped_buf_fini) struct buf owners = {0};
-    return p->owners[0] != 0 &&
-           property_freeze_state(freeze_of(loan, p), loan->day) != FREEZE_STANDS &&
+    return p->owners[0] != 0 && state_of_freezes(loan, p) != FREEZE_STANDS &&
            name_liable_owners(loan, p, &owners) == GZ_OK && owners.n == 0;
 }
 
-static enum gz_err describe_freeze(const struct motion_builder *loan, const struct property *p,
-                                   struct buf *out)
+static bool is_of_other_case(const struct motion_builder *loan, const struct property_freeze *f)
 {
-    const struct property_freeze         *f = freeze_of(loan, p);
-    const struct formatted_amount_or_date until = date_is_known(f->until)
-                                                      ? format_date_for_display(f->until)
-                                                      : (struct formatted_amount_or_date){""};
-    const bool is_of_other_suit = case_property_is_own(loan->context->history, f->loan) &&
-                                  f->suit[0] != 0 &&
-                                  strcmp(f->suit, loan->context->suit->reference) != 0;
-    if (property_freeze_state(freeze_of(loan, p), loan->day) == FREEZE_LAPSED)
-        return buf_add_all(out, "原", property_freeze_word(f->kind, f->name), "期限已届满");
-    TRY(buf_add_all(out, is_of_other_suit ? "另案已" : "已",
-                    property_freeze_word(f->kind, f->name)));
+    const char               *suit = loan->context->suit->reference;
+    const struct shared_case *c = shared_case_of_suit(loan->context->history, suit);
+    return f->suit[0] != 0 && strcmp(f->suit, suit) != 0 &&
+           (c == NULL || shared_case_find_loan(c, f->suit) == NULL);
+}
+
+/* A waiting freeze takes effect only when the earlier one ends, so no end is stated for it.
+ * LAW 查封规定#26 */
+static enum gz_err describe_freeze(const struct motion_builder  *loan,
+                                   const struct property_freeze *f, struct buf *out)
+{
+    const char *word = property_freeze_word(f->kind, f->name);
+    TRY(buf_add_str(out, out->n > 0 ? "，" : ""));
+    if (property_freeze_state(f, loan->day) == FREEZE_LAPSED)
+        return buf_add_all(out, "原", word, "期限已届满");
+    TRY(buf_add_all(out, is_of_other_case(loan, f) ? "另案已" : "已", f->is_waiting ? "轮候" : "",
+                    word));
+    if (f->is_waiting) return GZ_OK;
     if (f->end == FREEZE_END_UNKNOWN) return buf_add_str(out, "，到期日不详");
-    return buf_add_all(out, f->end == FREEZE_END_STATED ? "，期限至" : "，期限最长至", until.text);
+    return buf_add_all(out, f->end == FREEZE_END_STATED ? "，期限至" : "，期限最长至",
+                       format_date_for_display(f->until).text);
 }
 
 static enum gz_err describe_rights(const struct motion_builder *loan, const struct property *p,
                                    struct buf *out)
 {
-    const enum freeze_state state = property_freeze_state(freeze_of(loan, p), loan->day);
-    if (p->security != PROPERTY_UNSECURED && !p->is_undescribed)
+    const struct property_list *list = case_property_list(loan->context->history);
+    if (secures(p, loan) && !p->is_undescribed)
         TRY(buf_add_all(out, "合同约定的", property_security_label(p)));
-    if (state != FREEZE_STANDS && state != FREEZE_LAPSED) return GZ_OK;
-    TRY(buf_add_str(out, out->n > 0 ? "，" : ""));
-    return describe_freeze(loan, p, out);
+    if (state_of_freezes(loan, p) == FREEZE_LAPSED)
+        return describe_freeze(loan, property_main_freeze(list, p, loan->day), out);
+    PROPERTY_EACH(f, list, freezes, p)
+        if (property_freeze_state(f, loan->day) == FREEZE_STANDS)
+            TRY(describe_freeze(loan, f, out));
+    return GZ_OK;
 }
 
 static enum gz_err describe_thing(const struct motion_builder *loan, const struct property *p,
@@ -103,26 +120,28 @@ static enum gz_err describe_thing(const struct motion_builder *loan, const struc
     return rights.n == 0 ? GZ_OK : buf_addf(out, "（%.*s）", (int)rights.n, (const char *)rights.p);
 }
 
-/* Two loans of a case often have the same thing. */
-static enum gz_err add_line_once(json_t *lines, struct bytes line)
-{
-    JSON_EACH(known, lines)
-        if (bytes_eq(json_string_bytes(known), line)) return GZ_OK;
-    return json_append(lines, json_of_bytes(line));
-}
-
+/* Every loan has the case's list, but only a loan that a thing secures calls it a security. */
 enum gz_err enforcement_property_add_loan(struct motion_builder       *d,
                                           const struct motion_builder *loan)
 {
     const struct properties rows = case_property_rows(loan->context->history);
-    if (d->kind_data == NULL) d->kind_data = json_array();
+    if (d->kind_data == NULL) d->kind_data = json_object();
     POOL_EACH(p, rows) {
         DEFER(wiped_buf_fini) struct buf line = {0};
         if (!is_worth_naming(loan, p) || belongs_to_stranger(loan, p)) continue;
+        if (json_object_get(d->kind_data, p->id) != NULL && !secures(p, loan)) continue;
         TRY(describe_thing(loan, p, &line));
-        TRY(add_line_once(d->kind_data, buf_bytes(&line)));
+        TRY(json_put(d->kind_data, p->id, json_of_bytes(buf_bytes(&line))));
     }
     return GZ_OK;
+}
+
+static json_t *lines_of_list(const struct motion_builder *d)
+{
+    json_t     *lines = json_array(), *line;
+    const char *id;
+    json_object_foreach(d->kind_data, id, line) json_array_append(lines, line);
+    return lines;
 }
 
 /* What was known when the enforcement ended is no reason to resume it. LAW 民诉解释#517 */
@@ -138,7 +157,7 @@ static bool has_lead_since(const struct loan_history *h, const struct loan_event
 
 enum gz_err enforcement_property_ask(struct motion_builder *d, const struct loan_event *end)
 {
-    const size_t              n = json_array_size(d->kind_data);
+    const size_t              n = json_object_size(d->kind_data);
     const bool                needs_news = end != NULL && !has_lead_since(d->context->history, end);
     DEFER(json_unref) json_t *hint =
         json_sprintf("%s每行一项。%s", n > 0 ? "本案“财产”中的各项已列入，无须重填。" : "",
@@ -148,7 +167,7 @@ enum gz_err enforcement_property_ask(struct motion_builder *d, const struct loan
     const struct form_field field = {"property",   "财产线索",
                                      TYPED_LINES,  .is_optional = !needs_news,
                                      MOTION_PAGES, .hint = json_string_value(hint)};
-    motion_watch_fact_for_changes(d, PROPERTY_FACT, json_incref(d->kind_data));
+    motion_watch_fact_for_changes(d, PROPERTY_FACT, lines_of_list(d));
     return motion_add_form_field(d, &field, NULL);
 }
 
@@ -156,17 +175,17 @@ void enforcement_property_warn(struct motion_builder *d)
 {
     const struct properties rows = case_property_rows(d->context->history);
     POOL_EACH(p, rows)
-        if (is_worth_naming(d, p) && belongs_to_stranger(d, p))
+        if (is_worth_naming(d, p) && json_object_get(d->kind_data, p->id) == NULL)
             motion_add_reviewer_warning(
                 d, json_sprintf("财产线索未列入“%s”：其所有人不是被申请人。", p->name));
 }
 
 json_t *enforcement_property_lines(const struct motion_builder *d)
 {
-    DEFER(json_unref) json_t *lines = json_copy(d->kind_data);
+    DEFER(json_unref) json_t *lines = lines_of_list(d);
     DEFER(json_unref) json_t *typed =
         strip_final_punctuation(json_object_get(d->values, "property"));
     JSON_EACH(line, typed)
-        if (add_line_once(lines, json_string_bytes(line)) != GZ_OK) return NULL;
+        if (json_array_append(lines, line) != 0) return NULL;
     return json_incref(lines);
 }
