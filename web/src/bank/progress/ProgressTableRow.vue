@@ -209,7 +209,7 @@ th .note {
   margin-left: var(--s2);
 }
 .thing input[type='text'] {
-  min-width: 170px;
+  min-width: 136px;
 }
 .contract {
   display: inline-block;
@@ -260,7 +260,7 @@ tbody th ~ td {
   min-width: 120px;
 }
 .file {
-  min-width: 140px;
+  min-width: 100px;
 }
 .file button {
   margin-right: var(--s2);
