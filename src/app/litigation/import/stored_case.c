@@ -309,11 +309,12 @@ struct stored_freeze stored_case_read_freeze(struct stored_case          *s,
     const struct property_freeze *whole =
         property_freeze_by_id(case_property_list(s->history), term->freeze);
     const bool           is_waiting = whole != NULL && whole->is_waiting;
-    struct stored_freeze f = {{{term->name, "", copy_day(s, term->on), copy_day(s, term->until),
-                                term->owner, is_waiting ? RANK_WAITING : RANK_FIRST},
-                               e == NULL ? "" : e->record,
-                               term->thing,
-                               .freeze_id = term->freeze}};
+    struct stored_freeze f = {
+        .freeze = {{term->name, "", copy_day(s, term->on), copy_day(s, term->until), term->owner,
+                    is_waiting ? RANK_WAITING : RANK_FIRST},
+                   e == NULL ? "" : e->record,
+                   term->thing,
+                   .freeze_id = term->freeze}};
     if (term->kind != CHOICE_NONE)
         f.freeze.of[FREEZE_KIND] =
             manual_entry_field_by_key("kind")->choice_labels[term->kind - FROZEN_DEPOSIT];
