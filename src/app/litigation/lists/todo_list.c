@@ -8,6 +8,7 @@
 #include "app/litigation/lists/choose_todo_next_step.h"
 #include "app/litigation/lists/compliance_todos.h"
 #include "app/litigation/lists/memo_todos.h"
+#include "app/litigation/lists/ended_suit_todo.h"
 #include "app/litigation/lists/missing_day_todos.h"
 #include "app/litigation/lists/settlement_todos.h"
 #include "app/litigation/lists/todo_row_text.h"
@@ -594,6 +595,7 @@ enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view
             TRY(add_todo_arising_from_docket(l, loan, reference, end));
         if (unserved.waiting_since.year != 0)
             TRY(add_todo_arising_from_docket(l, loan, reference, unserved));
+        ended_suit_todo_drop_if_paid(l, loan, reference);
         TRY(missing_day_todos_add_receipt(l, loan, reference));
         TRY(add_todos_about_judgment(l, loan, suit));
         TRY(add_instalment_todos(l, loan, suit));
