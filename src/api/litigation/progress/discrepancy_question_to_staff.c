@@ -85,7 +85,7 @@ struct unresolved_suit_question question_to_staff_about_discrepancy(
 
 json_t *discrepancy_question_offer_assignment(const struct deadline_action_context *o)
 {
-    const struct ledger_questions *questions = &o->loan->history->ledger_questions;
+    const struct ledger_questions *questions = &o->loan->history->built->ledger_questions;
     if (questions->n == 0 || !account_role_allows(o->who, ACT_SUIT_CONFIRM)) return NULL;
     return ui_action_button_json(&(struct ui_action_button){
         "assign", .name = questions->is_open ? "划分记录" : "重新划分记录",
@@ -117,8 +117,7 @@ json_t *actions_to_resolve_discrepancy_json(const struct deadline_action_context
         is_awaited ? NULL : loan_deadlines_find_manual_entry(o->loan, check->record);
     json_t *acts = entry != NULL ? actions_on_manually_entered_event_json(o, entry) : json_array();
     struct ui_action_button answer = wordings[check->kind].resolving_action;
-    if (entry == NULL &&
-        loan_history_suit_by_reference(o->loan->history, check->suit)->judgment_json != NULL) {
+    if (entry == NULL && loan_history_suit_by_reference(o->loan->history, check->suit)->is_judged) {
         DEFER(json_unref) json_t     *to = json_sprintf("/suits/%s?view=course", check->suit);
         const struct ui_action_button link = {"course", .name = "查看判项和回款",
                                               .link_path = json_string_value(to)};

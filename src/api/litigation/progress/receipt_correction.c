@@ -7,7 +7,6 @@
 #include "app/form/input_form.h"
 #include "app/litigation/deadline/property_pick.h"
 #include "app/litigation/history/acts/staff_judgment_entries.h"
-#include "app/litigation/history/build/shared_case_money.h"
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/import/import_comparison.h"
@@ -146,12 +145,11 @@ static void define_transfer_fields(struct form *form, const struct loan_deadline
                                      .hint = "款项来源的财产已登记所有人的，不必选择。"},
                  payer);
     if (shared_case_of_suit(h, reference) != NULL)
-        ask_optional(
-            form,
-            (struct form_field){"division", "抵充的贷款", TYPED_CHOICE,
-                                .choices =
-                                    FORM_CHOICES({MONEY_FOR_CASE, NULL}, {MONEY_FOR_LOAN, NULL})},
-            strcmp(e->entered.reason, MONEY_FOR_LOAN) == 0 ? MONEY_FOR_LOAN : MONEY_FOR_CASE);
+        ask_optional(form,
+                     (struct form_field){
+                         "division", "抵充的贷款", TYPED_CHOICE,
+                         .choices = FORM_CHOICES({MONEY_FOR_CASE, NULL}, {MONEY_FOR_LOAN, NULL})},
+                     e->ground == GROUND_FOR_LOAN ? MONEY_FOR_LOAN : MONEY_FOR_CASE);
     ask_optional(form, (struct form_field){"voucher_no", "核心交易流水号", TYPED_TEXT, .max = 40},
                  e->voucher_no);
 }
@@ -308,8 +306,7 @@ static json_t *members_after_correction(const struct form *form, const struct ju
                 json_object_set_new(members, renamed[i][1],
                                     json_string(strcmp(text, ONE_LIMIT_NO) == 0 ? "" : text));
         if (strcmp(key, "division") == 0 && text[0] != 0 &&
-            (strcmp(text, MONEY_FOR_LOAN) == 0) !=
-                (strcmp(old->entered.reason, MONEY_FOR_LOAN) == 0))
+            (strcmp(text, MONEY_FOR_LOAN) == 0) != (old->ground == GROUND_FOR_LOAN))
             json_object_set_new(members, "reason", json_string(text));
     }
     return members;

@@ -9,6 +9,7 @@
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/settle/judgments.h"
 #include "app/litigation/history/settle/property_money.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/history/state/upgrade_mark.h"
@@ -76,8 +77,7 @@ static struct received_payment_list gather_payments(struct case_division *x)
             else add_booked_part(&repayments, m, x->pool);
         }
     }
-    received_payment_list_merge(&whole, transfers, repayments, x->pool);
-    return whole.received_payments;
+    return received_payment_list_merge(&whole, transfers, repayments, x->pool);
 }
 
 /* Takes the loan's money away, and with it all that its history has concluded from that money. */
@@ -145,8 +145,7 @@ static bool is_named_for_loan(const struct case_loan *loan, const struct receive
 {
     if (!m->is_staff_entered_transfer) return true;
     POOL_EACH(e, loan->suit->entries)
-        if (strcmp(e->record, m->record) == 0 && strcmp(e->entered.reason, MONEY_FOR_LOAN) == 0)
-            return true;
+        if (strcmp(e->record, m->record) == 0 && e->ground == GROUND_FOR_LOAN) return true;
     POOL_EACH(e, loan->alone->enforcement_steps) {
         if (e->kind != EVENT_MEASURE || e->choice != MEASURE_AGREEMENT ||
             !bytes_equal_c_string(e->suit, loan->reference))

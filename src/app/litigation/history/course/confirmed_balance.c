@@ -30,7 +30,7 @@ static int64_t balance_fen(const struct judgment_entry *entry, const char *key)
 
 bool confirmed_balance_is_from_sheet(const struct judgment_entry *entry)
 {
-    return strcmp(entry->entered.reason, BALANCE_FROM_SHEET) == 0;
+    return entry->ground == GROUND_SHEET;
 }
 
 /* Only an import stores a balance without its paper. In staff's form, a blank means zero. */
@@ -139,7 +139,7 @@ bool confirmed_balance_counts_without_decision(const struct loan_history    *h,
 bool confirmed_balance_is_beside_orders(const struct suit_in_history *suit,
                                         const struct judgment_entry  *balance)
 {
-    return suit_judgment_notes(suit, NOTED_BESIDE_ORDERS, balance->record);
+    return identifier_list_contains(suit->balances_beside_orders, bytes_str(balance->record));
 }
 
 const char *confirmed_balance_delay_label(const struct confirmed_balance *b)

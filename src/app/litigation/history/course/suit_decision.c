@@ -104,11 +104,6 @@ struct suit_decision_summary suit_summarise_decision(const struct loan_history *
     return j;
 }
 
-bool suit_judgment_notes(const struct suit_in_history *suit, const char *list, const char *word)
-{
-    return spaced_list_contains_word(json_member_bytes(suit->judgment_json, list), bytes_str(word));
-}
-
 bool suit_appeal_is_pending(const struct loan_history *history, const char *suit)
 {
     return suit_judgment_is_appealed(history, suit) && !suit_appeals_are_withdrawn(history, suit) &&
@@ -174,8 +169,7 @@ const struct judgment_entry *judgment_current_operative_part(const struct loan_h
     if (last == NULL) return NULL;
     const struct suit_decision_summary j = suit_summarise_decision(history, suit);
     if (j.has_first_orders) return last;
-    const bool is_overruled =
-        j.appeal_result != RESULT_DATA && strcmp(last->entered.reason, JUDGMENT_UPHELD_REASON) == 0;
+    const bool is_overruled = j.appeal_result != RESULT_DATA && last->ground == GROUND_UPHELD;
     return last->instance == DECIDED_IN_FIRST_INSTANCE || is_overruled ? NULL : last;
 }
 
@@ -190,7 +184,7 @@ int32_t judgment_day_of_orders(const struct loan_history *history, const char *s
                                const struct judgment_entry *entry)
 {
     const struct date first_on = suit_summarise_decision(history, suit).first_on;
-    const bool        is_upheld = strcmp(entry->entered.reason, JUDGMENT_UPHELD_REASON) == 0;
+    const bool        is_upheld = entry->ground == GROUND_UPHELD;
     return days_since_1970_or_zero(is_upheld && first_on.year != 0 ? first_on : entry->on);
 }
 
@@ -243,8 +237,8 @@ const char *decision_paper_name(const struct loan_history *h, const char *suit)
     if (own->part != NULL && !own->part->is_stand_in)
         return decided_by_labels[own->part->document_kind];
     /* Only a judgment can be appealed. */
-    const bool is_presumed = j.document_kind == DECIDED_BY_JUDGMENT && !j.is_decided_on_appeal &&
-                             suit_judgment_notes(own, NOTED_PAPER_UNSTATED, "paper");
+    const bool is_presumed =
+        j.document_kind == DECIDED_BY_JUDGMENT && !j.is_decided_on_appeal && own->is_paper_unstated;
     return is_presumed || j.document_kind == DECIDED_BY_UNKNOWN
                ? "裁判文书"
                : decided_by_labels[j.document_kind];

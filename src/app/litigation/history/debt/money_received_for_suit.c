@@ -216,14 +216,16 @@ static void pair_received_money(const struct suit_in_history *suit,
     }
 }
 
-void suit_collect_received_money(const struct suit_repayment_filter *scope,
-                                 struct suit_in_history *suit, struct memory_pool *pool)
+struct received_money suit_collect_received_money(const struct suit_repayment_filter *scope,
+                                                  const struct suit_in_history       *suit,
+                                                  struct memory_pool                 *pool)
 {
     const struct loan_calc_result *a = scope->calculation;
     struct received_payment_list   transfers = {0}, repayments = {0};
+    int64_t                        waived = 0;
     for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
         if (!repayment_matches_suit_filter(scope, e)) continue;
-        if (loan_entry_text_is(e, LOAN_CHANNEL, "减免")) suit->waived_fen += repayment_total_fen(e);
+        if (loan_entry_text_is(e, LOAN_CHANNEL, "减免")) waived += repayment_total_fen(e);
         else
             received_payment_list_insert(
                 &repayments, received_payment_from_repayment(scope, e, suit, pool), pool);
@@ -231,17 +233,21 @@ void suit_collect_received_money(const struct suit_repayment_filter *scope,
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_MONEY_RECEIVED))
             received_payment_list_insert(&transfers, received_payment_from_transfer(e), pool);
-    received_payment_list_merge(suit, transfers, repayments, pool);
+    return (struct received_money){received_payment_list_merge(suit, transfers, repayments, pool),
+                                   waived};
 }
 
-void received_payment_list_merge(struct suit_in_history      *suit,
-                                 struct received_payment_list transfers,
-                                 struct received_payment_list repayments, struct memory_pool *pool)
+struct received_payment_list received_payment_list_merge(const struct suit_in_history *suit,
+                                                         struct received_payment_list  transfers,
+                                                         struct received_payment_list  repayments,
+                                                         struct memory_pool           *pool)
 {
+    struct received_payment_list all = {0};
     pair_received_money(suit, transfers, repayments, pool);
     POOL_EACH(m, repayments)
-        if (m->amount > 0) received_payment_list_insert(&suit->received_payments, *m, pool);
-    POOL_EACH(m, transfers) received_payment_list_insert(&suit->received_payments, *m, pool);
+        if (m->amount > 0) received_payment_list_insert(&all, *m, pool);
+    POOL_EACH(m, transfers) received_payment_list_insert(&all, *m, pool);
+    return all;
 }
 
 int64_t fen_of_payment_in_bank_books(const struct received_payment *m)
@@ -274,41 +280,6 @@ json_t *received_payment_list_encode(struct received_payment_list list)
     return json_incref(rows);
 }
 
-json_t *received_payment_list_cache(struct received_payment_list list)
-{
-    DEFER(json_unref) json_t *rows = received_payment_list_encode(list);
-    for (size_t i = 0; i < list.n; i++) {
-        const struct payment_target *t = &list.all[i].target;
-        if (json_put(json_array_get(rows, i), "place", json_integer(list.all[i].place)) != GZ_OK)
-            return NULL;
-        if (t->is_outside_limit &&
-            json_put(json_array_get(rows, i), "outside_limit", json_true()) != GZ_OK)
-            return NULL;
-        if (t->note != NULL && json_put(json_array_get(rows, i), "target",
-                                        json_pack("[sIIII]", t->note, (json_int_t)t->principal,
-                                                  (json_int_t)t->interest, (json_int_t)t->penalty,
-                                                  (json_int_t)t->compound)) != GZ_OK)
-            return NULL;
-    }
-    return json_incref(rows);
-}
-
-struct received_payment received_payment_restore(const json_t *row)
-{
-    const json_t *t = json_object_get(row, "target");
-    return (struct received_payment){
-        json_member_date(row, "on"),
-        money_fen(json_member_money(row, "amount")),
-        .payer = json_member_str(row, "by"),
-        .seized_on = json_member_date(row, "seized_on"),
-        .booked_on = json_member_date(row, "booked_on"),
-        .place = (enum payment_place)json_member_int(row, "place"),
-        .target = {
-            json_string_value(json_array_get(t, 0)), json_integer_value(json_array_get(t, 1)),
-            json_integer_value(json_array_get(t, 2)), json_integer_value(json_array_get(t, 3)),
-            json_integer_value(json_array_get(t, 4)), json_member_bool(row, "outside_limit")}};
-}
-
 /* Money in a balance has reduced the debt before that balance replaced it. */
 int32_t judgment_day_of_recovery(const struct received_payment   *m,
                                  const struct judged_debt_inputs *judged)
@@ -336,28 +307,6 @@ const struct dated_sum *judgment_recovery_of_payment(const struct suit_in_histor
                                                           : NULL;
 }
 
-void judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
-                           struct judged_debt_inputs *judged)
-{
-    const char            *key = loan_history_find_party_key(history, bytes_str(m->payer));
-    const struct bytes     payer = bytes_str(key == NULL ? "" : key);
-    const struct dated_sum paid = {judgment_day_of_recovery(m, judged), m->amount};
-    if (paid.day == 0) return;
-    POOL_APPEND(&history->pool, judged->recoveries, &paid);
-    POOL_APPEND(&history->pool, judged->payers, &payer);
-    POOL_APPEND(&history->pool, judged->targets, &m->target);
-    if (history->pool.has_failed) return;
-    size_t at = judged->recoveries.n - 1;
-    for (; at > 0 && judged->recoveries.all[at - 1].day > paid.day; at--) {
-        judged->recoveries.all[at] = judged->recoveries.all[at - 1];
-        judged->payers.all[at] = judged->payers.all[at - 1];
-        judged->targets.all[at] = judged->targets.all[at - 1];
-    }
-    judged->recoveries.all[at] = paid;
-    judged->payers.all[at] = payer;
-    judged->targets.all[at] = m->target;
-}
-
 /* Returns the first day whose payments count for the suit: the filing date or, if earlier, the day
  * after the date of the judgment's amounts and after the payments that its claim has counted. */
 static int32_t first_day_payments_count_for_suit(const struct loan_history *history,
@@ -367,8 +316,9 @@ static int32_t first_day_payments_count_for_suit(const struct loan_history *hist
         loan_event_days_since_1970(suit_last_event_of_kinds(history, suit, ON(FILED)));
     const struct judgment_entry *last = judgment_last_entered_operative_part(history, suit);
     if (last == NULL) return filed;
-    const struct payment_places *places = loan_history_suit_by_reference(history, suit)->places;
-    int32_t                      counted = last->part->counted_until;
+    const struct payment_places *places =
+        loan_history_suit_by_reference(history, suit)->built->places;
+    int32_t counted = last->part->counted_until;
     if (places != NULL && places->last_before_suit > counted) counted = places->last_before_suit;
     return counted != 0 && counted < filed ? counted + 1 : filed;
 }

@@ -18,7 +18,7 @@ static bool is_watched(const struct loan_history *h, const struct property_measu
 {
     const struct suit_in_history *suit = case_property_suit_of(h, m);
     if (!case_property_is_own(h, m->loan)) return false;
-    if (m->is_stored) return suit->judgment_json != NULL && !is_over(h, suit);
+    if (m->is_stored) return suit->is_judged && !is_over(h, suit);
     return !is_over(h, suit) || shared_case_of_suit(h, suit->reference) != NULL;
 }
 
@@ -54,7 +54,7 @@ static enum gz_err add_task_of_measure(struct loan_history *h, const struct prop
 static void add_old_doubt(struct loan_history *h, struct discrepancy_to_verify check,
                           struct bytes text)
 {
-    if (!identifier_list_contains(h->checks.verified_records, bytes_str(check.record)) &&
+    if (!identifier_list_contains(h->built->verified_records, bytes_str(check.record)) &&
         !is_over(h, loan_history_suit_by_reference(h, check.suit)))
         discrepancy_add_to_history(h, check, text);
 }

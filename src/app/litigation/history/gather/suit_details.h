@@ -12,7 +12,7 @@ enum gz_err other_borrower_add_to_history(const struct loan_facts *f, struct loa
  * Derives its effective date from the last signature. A date that is already known is kept. */
 void settlement_derive_effective_dates(struct loan_history *h);
 
-/* Sets h->served_complaints and each suit's `awaits_service`. */
+/* Sets h->built->served_complaints and each suit's `awaits_service`. */
 void due_by_complaint_follow_suits(struct loan_history *h);
 
 /* Takes those persons out of the entered suits who, as staff have said since, were not sued. */
@@ -24,3 +24,9 @@ struct optional_amount suit_totals_read_amount(const struct loan_facts     *f,
 
 /* Sets what each suit had claimed, which its fees need. */
 void suit_totals_add_claims(const struct loan_facts *f, struct loan_history *h);
+
+/* Gives each suit staff's entries about its decision. Nothing else in a pass decodes them. They can
+ * change a decision's day, but not whether or in which instance the suit is decided. */
+enum gz_err suit_details_decode_entries(const struct loan_facts *f, struct loan_history *h);
+/* Finds from the final events which suits are judged, and sets the other suits' entries aside. */
+void        suit_details_find_judged(const struct loan_facts *f, struct loan_history *h);

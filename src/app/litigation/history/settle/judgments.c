@@ -1,6 +1,5 @@
 #include "app/litigation/history/settle/judgments.h"
 
-#include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/course/suit_decision.h"
@@ -19,7 +18,6 @@
 #include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/history/settle/property_money.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
-#include "host/json_type_conversions.h"
 #include "litigation/suit_field_schema.h"
 
 /* Buying a loan back does not turn the zero of its sale into a payment. */
@@ -60,7 +58,7 @@ static int32_t find_first_balance_day(struct loan_history *h, const struct suit_
         else if (first == 0 || b.restart.day < first) first = b.restart.day;
     }
     if (first == 0) return 0;
-    const struct balance_series judged = case_balances_judge(h, suit, first, NULL);
+    const struct balance_series judged = case_balances_judge(h, suit, first, NULL, &h->pool);
     POOL_EACH(b, judged)
         if (balance_verdict_counts(b)) return b->day;
     return 0;
@@ -97,38 +95,6 @@ static bool keeps_counted_delay_interest(const struct confirmed_balance *b)
            confirmed_balance_is_from_sheet(b->entry);
 }
 
-#define BEFORE_DECISION "balances_before_decision"
-
-/* A decision that was corrected or revoked later was known all the same. */
-static bool shows_decision(const struct voucher_record *r)
-{
-    return bytes_eq(r->kind, BYTES_LIT(ENTERED_KIND)) &&
-           spaced_list_contains_word(BYTES_LIT("decided settlement_served effective"),
-                                     voucher_recorded(r, BYTES_LIT("event")));
-}
-
-enum gz_err confirmed_balance_note_undecided(const struct loan_facts *f,
-                                             struct suit_in_history  *suit)
-{
-    DEFER(buf_fini) struct buf before = {0}, beside = {0};
-    bool                       is_decided = false;
-    if (!suit_reference_is_imported(suit->reference)) return GZ_OK;
-    for (size_t i = 0; i < f->rows.records_n; i++) {
-        const struct voucher_record *r = &f->rows.records[i];
-        if (!bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("suit")), suit->reference))
-            continue;
-        is_decided |= shows_decision(r);
-        if (!bytes_eq(voucher_recorded(r, BYTES_LIT("event")), BYTES_LIT("balance"))) continue;
-        const bool is_beside = voucher_recorded(r, BYTES_LIT(BALANCE_BESIDE_ORDERS)).n > 0;
-        if (is_decided && !is_beside) continue;
-        TRY(buf_add(is_beside ? &beside : &before, r->id));
-        TRY(buf_add_byte(is_beside ? &beside : &before, ' '));
-    }
-    json_member_set(suit->judgment_json, BEFORE_DECISION, buf_bytes(&before));
-    json_member_set(suit->judgment_json, NOTED_BESIDE_ORDERS, buf_bytes(&beside));
-    return GZ_OK;
-}
-
 static bool has_balance_of_staff(const struct loan_history *h, const struct suit_in_history *suit)
 {
     POOL_EACH(e, suit->entries)
@@ -150,7 +116,7 @@ static bool gives_way_to_orders(const struct loan_history *h, const struct suit_
     if (suit->part->is_stand_in) return false;
     const struct debt_stop asked = {
         STOP_NEWER_PART, .source = judgment_current_operative_part(h, suit->reference)->record};
-    return suit_judgment_notes(suit, BEFORE_DECISION, balance->record) &&
+    return identifier_list_contains(suit->balances_before_decision, bytes_str(balance->record)) &&
            !debt_stop_is_harmless(suit, &asked);
 }
 
@@ -164,8 +130,8 @@ static struct date day_since_which_interest_stands(const struct judged_balance *
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit)
 {
     struct debt_restarts *restarts = &suit->judged.terms.restarts;
-    suit->judged.balances =
-        case_balances_judge(h, suit, confirmed_balance_first_day(h, suit), gives_way_to_orders);
+    suit->judged.balances = case_balances_judge(h, suit, confirmed_balance_first_day(h, suit),
+                                                gives_way_to_orders, &h->pool);
     POOL_EACH(judged, suit->judged.balances) {
         if (!balance_verdict_counts(judged)) continue;
         struct confirmed_balance *b = pool_alloc(&h->pool, sizeof *b);
@@ -178,18 +144,6 @@ void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history 
         suit->judged.balance = b;
         suit->judged.is_unreadable |= b->is_unreadable;
     }
-}
-
-void decision_paper_name_note_unstated(const struct loan_facts *f, struct suit_in_history *suit)
-{
-    bool is_unstated = false;
-    LOAN_RECORD_EACH(r, f)
-        if (bytes_eq(r->kind, BYTES_LIT(ENTERED_KIND)) &&
-            bytes_eq(voucher_recorded(r, BYTES_LIT("event")), BYTES_LIT("decided")) &&
-            bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("suit")), suit->reference))
-            is_unstated = bytes_ends(voucher_recorded(r, BYTES_LIT("reason")),
-                                     BYTES_LIT(PAPER_UNSTATED_REASON));
-    if (is_unstated) json_member_set(suit->judgment_json, NOTED_PAPER_UNSTATED, BYTES_LIT("paper"));
 }
 
 void note_in_history_add_transfers(struct loan_history *h, const struct suit_in_history *suit)
@@ -229,6 +183,19 @@ static void follow_corrected_keys(const struct loan_history *history, struct ope
     }
 }
 
+void suit_fees_settle(struct loan_history *h, struct suit_in_history *suit)
+{
+    struct dated_sums changes = {0};
+    suit->fees = suit_fees_calculate(h, suit, &h->pool, &changes);
+    suit->judged.terms.fee_changes = changes;
+}
+
+void suit_fees_settle_undecided(struct loan_history *h)
+{
+    POOL_EACH(suit, h->suits)
+        if (suit->part == NULL) suit_fees_settle(h, suit);
+}
+
 /* Sets suit->part to the judgment's current operative part, and suit->judged to its terms and
  * balances. */
 static void set_current_operative_part(struct loan_history *history, struct suit_in_history *suit)
@@ -254,6 +221,28 @@ static void set_current_operative_part(struct loan_history *history, struct suit
     confirmed_balance_apply_all(history, suit);
 }
 
+void judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
+                           struct judged_debt_inputs *judged)
+{
+    const char            *key = loan_history_find_party_key(history, bytes_str(m->payer));
+    const struct bytes     payer = bytes_str(key == NULL ? "" : key);
+    const struct dated_sum paid = {judgment_day_of_recovery(m, judged), m->amount};
+    if (paid.day == 0) return;
+    POOL_APPEND(&history->pool, judged->recoveries, &paid);
+    POOL_APPEND(&history->pool, judged->payers, &payer);
+    POOL_APPEND(&history->pool, judged->targets, &m->target);
+    if (history->pool.has_failed) return;
+    size_t at = judged->recoveries.n - 1;
+    for (; at > 0 && judged->recoveries.all[at - 1].day > paid.day; at--) {
+        judged->recoveries.all[at] = judged->recoveries.all[at - 1];
+        judged->payers.all[at] = judged->payers.all[at - 1];
+        judged->targets.all[at] = judged->targets.all[at - 1];
+    }
+    judged->recoveries.all[at] = paid;
+    judged->payers.all[at] = payer;
+    judged->targets.all[at] = m->target;
+}
+
 static void add_recoveries(struct loan_history *history, struct suit_in_history *suit)
 {
     if (suit->part == NULL) return;
@@ -275,22 +264,10 @@ static enum gz_err derive_current_operative_part(struct contract_sources sources
     return judged_contract_continue(&sources, history, suit);
 }
 
-static void decode_judgment_entries(struct suit_in_history *suit, struct memory_pool *pool)
+void judgments_restore_suit(struct loan_history *history, struct suit_in_history *suit,
+                            struct continued_claim *cached_claim)
 {
-    JSON_EACH(stored, json_object_get(suit->judgment_json, "entries")) {
-        const struct judgment_entry entry = judgment_entry_decode(stored, pool);
-        POOL_APPEND(pool, suit->entries, &entry);
-    }
-}
-
-void restore_judgment_details_from_json(struct loan_history *history, struct suit_in_history *suit)
-{
-    decode_judgment_entries(suit, &history->pool);
-    JSON_EACH(row, json_object_get(suit->judgment_json, "came_in")) {
-        const struct received_payment m = received_payment_restore(row);
-        POOL_APPEND(&history->pool, suit->received_payments, &m);
-    }
-    judged_contract_restore(history, suit);
+    judged_contract_restore(history, suit, cached_claim);
     set_current_operative_part(history, suit);
     add_recoveries(history, suit);
 }
@@ -328,7 +305,7 @@ static bool is_enforcement_waived(const struct loan_history *history, const char
 static bool are_all_judgments_paid(const struct loan_history *history)
 {
     POOL_EACH(suit, history->suits)
-        if (suit->judgment_json != NULL && suit->paid_on.year == 0) return false;
+        if (suit->is_judged && suit->paid_on.year == 0) return false;
     return true;
 }
 
@@ -413,7 +390,7 @@ static void mark_dead_or_deregistered_parties(const struct loan_facts       *f,
 static bool can_do_without_operative_part(struct loan_history          *h,
                                           const struct suit_in_history *suit)
 {
-    if (suit->part != NULL) return suit->part->is_stand_in && suit->court_part == NULL;
+    if (suit->part != NULL) return suit->part->is_stand_in && suit->built->court_part == NULL;
     if (!suit->is_entered) return false;
     return suit->difference.is_known ||
            (h->notes.n > 0 && unsettled_loan_notes(h, suit->reference, &h->pool).n == 0);
@@ -426,24 +403,22 @@ enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_h
     property_money_add_named(history);
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
-        if (suit->judgment_json == NULL) continue;
-        TRY(confirmed_balance_note_undecided(f, suit));
-        decision_paper_name_note_unstated(f, suit);
+        if (!suit->is_judged) continue;
         later_papers_add_entered(history, suit);
         const struct suit_repayment_filter loan =
             suit_repayment_filter_build(f, calculation, history, reference);
-        suit_collect_received_money(&loan, suit, &history->pool);
+        const struct received_money money =
+            suit_collect_received_money(&loan, suit, &history->pool);
+        suit->received_payments = money.payments;
+        suit->waived_fen = money.waived_fen;
         property_money_follow_sources(case_property_list(history), history, suit);
         shared_case_set_payments(history, suit);
     }
     /* One suit's payments depend on the transfers of later suits, so those are collected first. */
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
-        if (suit->judgment_json == NULL) continue;
+        if (!suit->is_judged) continue;
         judgment_remainder_exclude_payments(history, suit);
-        if (suit->waived_fen > 0)
-            json_object_set_new(suit->judgment_json, "remitted",
-                                json_of_money(money_of_fen(suit->waived_fen)));
         mark_dead_or_deregistered_parties(f, calculation, history);
         case_balances_note_facts(calculation, history, suit);
         note_in_history_add_transfers(history, suit);
@@ -475,8 +450,6 @@ enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_h
             /* The loop of the judgment again: a paid one settles its notes. */
             TRY(set_judgment_payment_dates(history, suit));
         }
-        TRY(json_put(suit->judgment_json, "came_in",
-                     received_payment_list_cache(suit->received_payments)));
         court_operative_part_heed_warning(history, suit);
         if (can_do_without_operative_part(history, suit)) suit->part_due_on = (struct date){0};
         TRY(flag_settlement_lacking_effective_date(history, suit));

@@ -13,16 +13,9 @@ void case_balances_note_facts(const struct loan_calc_result *a, struct loan_hist
 /* Returns the stand-in for a suit that has a balance but no operative part, or else NULL. */
 struct operative_part *confirmed_balance_stand_in(struct loan_history          *h,
                                                   const struct suit_in_history *suit);
-/* Notes in suit->judgment_json, which is cached, the balances that an imported suit got before any
- * decision was recorded, and those beside its orders. An operative part replaces both. */
-enum gz_err            confirmed_balance_note_undecided(const struct loan_facts *f,
-                                                        struct suit_in_history  *suit);
 
 /* Adds the balances that count (case_balances.h) to suit->judged. */
 void confirmed_balance_apply_all(struct loan_history *h, struct suit_in_history *suit);
-
-/* Notes in suit->judgment_json whether the decision's newest entry is of that sort. */
-void decision_paper_name_note_unstated(const struct loan_facts *f, struct suit_in_history *suit);
 
 /* Judges the balances of a decided suit's note again, with the transfers that the books have not
  * taken. A transfer names no note, so this does nothing if the suit has several. */
@@ -31,12 +24,22 @@ void note_in_history_add_transfers(struct loan_history *h, const struct suit_in_
 /* Replaces the money that the suit has received with its shares of its case's money. */
 void shared_case_set_payments(struct loan_history *h, struct suit_in_history *suit);
 
-/* Restores a decided suit's staff entries and received payments from the cached JSON in
- * suit->judgment_json, because the debt calculation needs them. The history must already have its
- * events and parties. */
-void restore_judgment_details_from_json(struct loan_history *history, struct suit_in_history *suit);
+/* Derives what a cached suit's debt needs from its entries and payments. The history has its events
+ * and parties. `cached_claim` may be NULL, and lacks its day and sums. */
+void judgments_restore_suit(struct loan_history *history, struct suit_in_history *suit,
+                            struct continued_claim *cached_claim);
 
 /* Adds the operative part, the money received and the payment state to each decided suit. Once a
  * final judgment is paid, EVENT_SETTLED is added for its loan notes, even if the bank's books still
  * show a balance. */
 enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_history *history);
+
+/* Inserts the payment and its payer into the recoveries, if it reduces the debt. */
+void judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
+                           struct judged_debt_inputs *judged);
+
+/* Sets suit->fees, and the fee changes of its debt. A failed allocation is reported later by
+ * loan_history_check_out_of_memory. */
+void suit_fees_settle(struct loan_history *h, struct suit_in_history *suit);
+/* Settles the suits without an operative part. */
+void suit_fees_settle_undecided(struct loan_history *h);

@@ -1,6 +1,16 @@
-/* A loan's history is built from its records, manual entries and court dockets. Deadlines and
- * debts are calculated from it. Unknown texts are "", never NULL. A date in the year 0 is
- * absent. */
+/* The room `state` holds a loan's history: the struct, its types, and look-ups by key. Every debt
+ * and deadline is calculated from that struct. The room may ask `acts` for types, and has no rule
+ * of law. A new fact gets its member here, and the step that sets it goes to `gather` or `settle`.
+ *
+ * Suppose that a loan of 100,000 yuan has one note and a guarantor, and that a court has ordered
+ * them to pay 80,000. Its history has one note, two parties and one suit. The filing and the
+ * judgment are among its events, and the 80,000 are in the suit's `part`. No member has today's
+ * debt, which loan_debt.h calculates for any day.
+ *
+ * A history is built from its sources, or read from the cache of the lists. A cached one suffices
+ * for debts and deadlines. What only a built one has lies behind `built`, in the loan and in each
+ * suit, and that pointer is NULL in a cached one. Where a party or a note has a member that is not
+ * cached, its comment says so. Unknown texts are "", never NULL. A date in the year 0 is absent. */
 #pragma once
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/state/case_loans.h"
@@ -60,13 +70,6 @@ struct manual_date_override {
 struct discrepancies_to_verify {
     struct discrepancy_to_verify *all;
     size_t                        n;
-    /* Reviewers' decisions: the manual entries that override the court's docket, and the records
-     * that were verified. Neither list is cached. */
-    struct {
-        struct manual_date_override *all;
-        size_t                       n;
-    } date_overrides;
-    struct identifier_list verified_records;
 };
 
 struct party_in_history {
@@ -123,6 +126,14 @@ struct complaint_declaration {
     bool                   awaits_service; /* the suit stands, and the day of service is unknown */
 };
 
+/* What only a suit in a built history has. */
+struct built_suit {
+    const char                  *settlement_signature_record; /* the newest signing's ID, or NULL */
+    struct received_decisions   *papers;     /* received_decision.h; NULL if none */
+    struct payment_places       *places;     /* payment_places.h; NULL unless it is judged */
+    struct court_operative_part *court_part; /* as the court sent it, or NULL */
+};
+
 struct suit_in_history {
     const char            *reference, *court, *case_number;
     const char            *state;        /* the court's status code; "" if no court has reported */
@@ -139,28 +150,49 @@ struct suit_in_history {
     struct docket_summary        course;
     bool is_at_counter /* filed on paper */, is_entered /* known only from manual entries */;
     struct place_in_case in_case;
-    bool                 is_end_unknown;     /* the case is concluded, but its outcome is unknown */
-    const char *settlement_signature_record; /* the newest signing's ID, or NULL; not cached */
+    bool                 is_end_unknown; /* the case is concluded, but its outcome is unknown */
     struct court_payment_period court_payment_period;
     struct optional_amount      difference; /* unpaid after enforcement, as a reviewer confirmed */
-    struct received_decisions  *papers;     /* received_decision.h; NULL if none; not cached */
-    json_t *judgment_json; /* owns staff's entries; it and the rest are set only after a decision */
-    struct {
-        struct judgment_entry *all; /* staff's entries about the judgment, oldest first */
-        size_t                 n;
-    } entries;
+    struct built_suit          *built;      /* NULL in a cached history */
+
+    /* Staff's entries about the decision. A suit that is not judged has them in `set_aside`, where
+     * only their money counts: its judgment may have been struck or sent back. */
+    struct judgment_entries entries, set_aside;
+    json_t                 *stored_entries; /* owns their texts */
+    /* It has a decision, or a balance that stands in for one. Only then is the rest set. */
+    bool                    is_judged;
+    bool is_paper_unstated; /* A ledger gave the decision's day, but not its kind. */
+    /* The evidence numbers of an imported suit's balances that came before any decision was
+     * recorded, and of those beside its orders. An operative part replaces both. */
+    struct identifier_list       balances_before_decision, balances_beside_orders;
     struct received_payment_list received_payments;
-    struct payment_places       *places; /* payment_places.h; not cached */
     int64_t                      waived_fen;
     struct operative_part       *part;   /* the current operative part, its stand-in, or NULL */
     struct judged_debt_inputs    judged; /* set together with `part` */
     struct remainder_state       remainder;
     struct upgrade_mark          upgrade;
-    struct court_operative_part *court_part; /* as the court sent it, or NULL; not cached */
     bool        are_days_overruled; /* the court's payment period overrides the one staff entered */
     struct date paid_on;            /* the day on which the debt under the judgment was cleared */
     struct date part_due_on, effect_due_on; /* since when the orders or their effect await entry */
     struct date enforce_from; /* when enforcement can start; absent if none is to start */
+};
+
+/* What only a built history has. */
+struct built_history {
+    struct ledger_questions  ledger_questions;
+    struct shared_cases     *shared_cases; /* case_loans.h; NULL if none */
+    struct served_complaints served_complaints;
+    struct {
+        struct ambiguous_party_record *all;
+        size_t                         n;
+    } ambiguous_party_records;
+    /* Reviewers' decisions: the manual entries that override the court's docket, and the records
+     * that were verified. */
+    struct {
+        struct manual_date_override *all;
+        size_t                       n;
+    } date_overrides;
+    struct identifier_list verified_records;
 };
 
 struct loan_history {
@@ -175,9 +207,8 @@ struct loan_history {
     struct date            unclear_on; /* the day of the earliest record with an ambiguous party */
     struct loan_event_list events, enforcement_steps, remarks /* inquiries, unreviewed waivers */;
     struct discrepancies_to_verify checks;
-    struct ledger_questions        ledger_questions; /* not cached */
-    struct shared_cases           *shared_cases;     /* shared_case.h; NULL if none; not cached */
-    bool is_apart_from_case; /* it is built only to divide its case's money; not cached */
+    bool is_apart_from_case; /* it is built only to divide its case's money, and never cached */
+    struct built_history          *built; /* NULL in a cached history */
     struct frozen_asset_label_list things;
     struct case_property          *property;        /* case_property.h; NULL if there is none */
     struct suit_recovered_payments unsued_receipts; /* paid in default, and outside every suit */
@@ -194,12 +225,7 @@ struct loan_history {
         struct suit_in_history *all; /* the loan's suits, oldest first */
         size_t                  n;
     } suits;
-    struct {
-        struct ambiguous_party_record *all; /* records whose party name is ambiguous; not cached */
-        size_t                         n;
-    } ambiguous_party_records;
-    struct served_complaints served_complaints; /* not cached */
-    struct memory_pool       pool; /* owns all of the history's memory except the event lists */
+    struct memory_pool pool; /* owns all of the history's memory except the event lists */
 };
 
 static inline bool discrepancy_needs_reviewer(const struct discrepancy_to_verify *c)
@@ -220,7 +246,9 @@ void discrepancy_add_to_history(struct loan_history *h, struct discrepancy_to_ve
 const struct discrepancy_to_verify *discrepancy_find_in_history(const struct loan_history *h,
                                                                 enum discrepancy_kind      kind,
                                                                 const char *suit_or_record);
+/* The second is for what is read from the cache, and has no `built`. */
 struct loan_history                *loan_history_new(void);
+struct loan_history                *loan_history_new_cached(void);
 void                                loan_history_free(struct loan_history **h);
 enum gz_err                         loan_history_check_out_of_memory(const struct loan_history *h);
 
