@@ -36,7 +36,8 @@ def main():
             "SUITS": " ".join(suits), "NUMBER": shared["案号"]})
         check("the pages follow each thing", run_browser_test(world, "case_things", []))
         settle()
-        names = [row["thing"]["name"] for row in bank.officer.must_send("property?rows=all")["rows"]]
+        rows = bank.officer.must_send("property?rows=all")["rows"]
+        names = [row["thing"]["name"] for row in rows]
         check("the export has each thing once",
               sorted(names) == sorted(["望江路8号房产", "工资账户", "工资账户", "临街商铺", "定期存款"]),
               names)

@@ -264,13 +264,11 @@ static json_t *encode_payments(struct received_payment_list list)
         const struct payment_target *t = &list.all[i].target;
         if (json_put(json_array_get(rows, i), "place", json_integer(list.all[i].place)) != GZ_OK)
             return NULL;
-        if (t->is_outside_limit &&
-            json_put(json_array_get(rows, i), "outside_limit", json_true()) != GZ_OK)
-            return NULL;
-        if (t->note != NULL && json_put(json_array_get(rows, i), "target",
-                                        json_pack("[sIIII]", t->note, (json_int_t)t->principal,
-                                                  (json_int_t)t->interest, (json_int_t)t->penalty,
-                                                  (json_int_t)t->compound)) != GZ_OK)
+        if ((t->note != NULL || t->is_outside_limit) &&
+            json_put(json_array_get(rows, i), "target",
+                     json_pack("[s?IIIIb]", t->note, (json_int_t)t->principal,
+                               (json_int_t)t->interest, (json_int_t)t->penalty,
+                               (json_int_t)t->compound, t->is_outside_limit)) != GZ_OK)
             return NULL;
     }
     return json_incref(rows);
@@ -426,7 +424,7 @@ static struct received_payment decode_payment(const json_t *row, struct memory_p
                                             json_integer_value(json_array_get(t, 2)),
                                             json_integer_value(json_array_get(t, 3)),
                                             json_integer_value(json_array_get(t, 4)),
-                                            json_member_bool(row, "outside_limit")}};
+                                            json_is_true(json_array_get(t, 5))}};
     const struct {
         const char *key, **text;
     } texts[] = {{"way", &m.channel},

@@ -306,18 +306,26 @@ struct loan_event manual_entry_to_event(const json_t *entry, struct memory_pool 
     return loan_event_decode(event, pool);
 }
 
+/* Returns the text. An empty one makes no field. */
+static const char *copy_to_record(const json_t *entry, const char *key, json_t *fields,
+                                  const char *field)
+{
+    const char *text = json_member_str(entry, key);
+    json_member_set(fields, field, bytes_str(text));
+    return text;
+}
+
 json_t *manual_entry_record_fields(const struct loan_history *history, const json_t *entry,
                                    const char *title)
 {
-    json_t *fields = JSON_OBJECT_OF(PUT("title", title));
-    for (size_t i = 0; i < entered_members_n; i++)
-        json_object_set(fields, entered_members[i].record_field,
-                        json_object_get(entry, entered_members[i].key));
     static const char *const keys[] = {"event", "about", "reason", "fee_asked"};
-    for (size_t i = 0; i < COUNT_OF(keys); i++)
-        json_member_set(fields, keys[i], json_member_bytes(entry, keys[i]));
-    const char *party = json_member_str(entry, "party");
-    if (party[0] != 0)
-        json_object_set_new(fields, "party.name", manual_entry_party_label(history, party));
+    json_t                  *fields = JSON_OBJECT_OF(PUT("title", title));
+    for (const struct manual_entry_field *m = entered_members;
+         m < entered_members + entered_members_n; m++) {
+        const char *text = copy_to_record(entry, m->key, fields, m->record_field);
+        if (text[0] != 0 && strcmp(m->key, "party") == 0)
+            json_object_set_new(fields, "party.name", manual_entry_party_label(history, text));
+    }
+    for (size_t i = 0; i < COUNT_OF(keys); i++) copy_to_record(entry, keys[i], fields, keys[i]);
     return fields;
 }

@@ -10,6 +10,11 @@ static const char *text_of(const json_t *entry, const char *key)
     return json_member_str(entry, key);
 }
 
+static struct date day_of(const json_t *entry, const char *key)
+{
+    return json_member_date(entry, key);
+}
+
 const char *property_fields_event(const json_t *entry)
 {
     return text_of(entry, "event");
@@ -77,8 +82,8 @@ bool property_fields_decode(const struct loan_history *h, const json_t *entry,
     for (size_t i = 0; i < COUNT_OF(texts); i++)
         *texts[i].text = pool_copy_string(pool, bytes_str(text_of(entry, texts[i].key)));
     e.party = loan_history_party_by_key(h, e.party)->label;
-    e.on = json_member_date(entry, "on");
-    e.until = json_member_date(entry, "until");
+    e.on = day_of(entry, "on");
+    e.until = day_of(entry, "until");
     e.fen = money_fen(json_member_money(entry, "value"));
     e.kind = decode_choice(entry, "kind", FROZEN_DEPOSIT);
     e.measure_kind = decode_choice(entry, "measure", MEASURE_SEARCH);

@@ -190,6 +190,7 @@ static void add_stored_liftings(struct loan_history *h)
 {
     const struct property_entries stored = own_entries(h);
     POOL_EACH(step, h->enforcement_steps) {
+        if (step->kind != EVENT_MEASURE) continue;
         const struct loan_event     *end = enforcement_measure_lifting(h, step);
         const struct property_entry *measure = NULL, *lifting = NULL;
         POOL_EACH(e, stored) {

@@ -120,6 +120,11 @@ static enum gz_err describe_thing(const struct motion_builder *loan, const struc
     return rights.n == 0 ? GZ_OK : buf_addf(out, "（%.*s）", (int)rights.n, (const char *)rights.p);
 }
 
+static bool is_named(const struct motion_builder *d, const struct property *p)
+{
+    return json_object_get(d->kind_data, p->id) != NULL;
+}
+
 /* Every loan has the case's list, but only a loan that a thing secures calls it a security. */
 enum gz_err enforcement_property_add_loan(struct motion_builder       *d,
                                           const struct motion_builder *loan)
@@ -129,7 +134,7 @@ enum gz_err enforcement_property_add_loan(struct motion_builder       *d,
     POOL_EACH(p, rows) {
         DEFER(wiped_buf_fini) struct buf line = {0};
         if (!is_worth_naming(loan, p) || belongs_to_stranger(loan, p)) continue;
-        if (json_object_get(d->kind_data, p->id) != NULL && !secures(p, loan)) continue;
+        if (is_named(d, p) && !secures(p, loan)) continue;
         TRY(describe_thing(loan, p, &line));
         TRY(json_put(d->kind_data, p->id, json_of_bytes(buf_bytes(&line))));
     }
@@ -175,7 +180,7 @@ void enforcement_property_warn(struct motion_builder *d)
 {
     const struct properties rows = case_property_rows(d->context->history);
     POOL_EACH(p, rows)
-        if (is_worth_naming(d, p) && json_object_get(d->kind_data, p->id) == NULL)
+        if (is_worth_naming(d, p) && !is_named(d, p))
             motion_add_reviewer_warning(
                 d, json_sprintf("财产线索未列入“%s”：其所有人不是被申请人。", p->name));
 }
