@@ -127,6 +127,9 @@ def check_waiting(desk):
     [row] = desk.renewals()
     check("as the first it keeps its careful end",
           (row["kind"], row["latest"]) == ("续行保全期限", "2030-01-08"), row)
+    check("and brings no duty to sue",
+          not [row for row in desk.page("days")["rows"] if row["code"] == "sue"
+               and row["state"] in ("running", "expired", "doubtful")], desk.page("days")["rows"])
 
 
 def check_debt_of_case(desk):

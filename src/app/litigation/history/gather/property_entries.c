@@ -337,9 +337,23 @@ static struct bytes own_suit_of(const struct loan_history *h, struct bytes suit)
     return suit;
 }
 
+/* A freeze from before the suit may become the first during it, which brings no duty to sue. */
+static struct bytes suit_of_promotion(const struct loan_history *h, const struct loan_event *e)
+{
+    struct bytes suit = e->suit;
+    POOL_EACH(entry, h->property->list.entries) {
+        if (entry->act != PROPERTY_PROMOTED || e->record == NULL ||
+            strcmp(entry->record, e->record) != 0)
+            continue;
+        POOL_EACH(filing, h->events)
+            if (filing->kind == EVENT_FILED && !date_is_before(e->on, filing->on))
+                suit = filing->suit;
+    }
+    return suit;
+}
+
 /* A freeze without any day is only a remark. One that names no suit goes first, so that a filing of
- * the same day meets its duty to sue.
- */
+ * the same day meets its duty to sue. */
 static void add_events(struct loan_history *h)
 {
     size_t front_n = 0;
@@ -348,7 +362,7 @@ static void add_events(struct loan_history *h)
         if (!case_property_is_own(h, one->loan)) continue;
         const struct property_freeze *f =
             case_property_freeze(h, loan_event_text_as_c_string(e.asset));
-        e.suit = own_suit_of(h, e.suit);
+        e.suit = e.suit.n > 0 ? own_suit_of(h, e.suit) : suit_of_promotion(h, &e);
         if (!date_is_known(e.on) && e.code.n == 0) e.code = BYTES_LIT(UNKNOWN_DAY_CODE);
         if (!date_is_known(e.on) && !date_is_known(e.until)) loan_event_list_add(&h->remarks, e);
         else loan_event_list_insert(&h->events, f->suit[0] == 0 ? front_n++ : h->events.n, e);
