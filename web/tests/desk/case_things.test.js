@@ -148,7 +148,7 @@ step(
     const freeze = { 查封冻结日: '2026-12-02', 财产: DEPOSIT, 种类: '存款', 到期日: '2029-12-01' }
     await fillField(desk(page), '财产', DEPOSIT)
     assert.equal(await reason.count(), 0)
-    await fill(desk(page), { ...freeze, ...PROOF })
+    await fill(desk(page), { ...freeze, 所属案件: '民初2号', ...PROOF })
     await reason.fill('裁定所载如此')
     await desk(page).locator('button[type=submit]').click()
     await sees(things, '依法最长至 2027-12-02')
@@ -166,7 +166,7 @@ step('a buyer defaults, and the next sale is paid in two parts', async () => {
   await sell('2026-06-01', '2026-07-02', '150000')
   await fromMenuOf(SHOP, '解除成交', { 解除日: '2026-07-20', ...SOURCE })
   await sees(rowOf(SHOP), '成交已解除')
-  assert.ok((await remindersOf(FIRST_LOAN)).includes(`${SHOP} 2029-04-27 2029-05-05`))
+  assert.ok((await remindersOf(FIRST_LOAN, SECOND_LOAN)).includes(`${SHOP} 2029-04-27 2029-05-05`))
   await sell('2026-08-03', '2026-09-03', '140000')
   await checkPage(page, 'things-sold')
   await button(page.locator('.top'), '登记回款').click()
