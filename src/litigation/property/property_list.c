@@ -627,7 +627,7 @@ static void apply_term(struct list_builder *x, struct property_freeze *f,
     add_event(
         x, f, e,
         (struct loan_event){EVENT_PRESERVED, .until = has_end ? f->careful : (struct date){0},
-                            .suit = bytes_str(e->suit),
+                            .suit = bytes_str(is_promotion ? f->suit : e->suit),
                             .code = bytes_str(f->kind == CHOICE_NONE ? UNKNOWN_KIND_CODE : ""),
                             .choice = f->kind == CHOICE_NONE ? FROZEN_DEPOSIT : f->kind});
 }

@@ -163,6 +163,9 @@ step('a buyer defaults, and the next sale is paid in two parts', async () => {
     await sees(rowOf(SHOP), '已成交，待裁定')
   }
   await fromMenuOf(SHOP, '转为首封', { 转为首封日: '2026-05-06', 到期日: '2029-05-05' })
+  await sees(rowOf(SHOP), '至 2029-05-05')
+  for (const suit of [FIRST_LOAN, SECOND_LOAN])
+    assert.ok(!(await ask(`${suit}/days`)).rows.some(({ code }) => code === 'sue'))
   await sell('2026-06-01', '2026-07-02', '150000')
   await fromMenuOf(SHOP, '解除成交', { 解除日: '2026-07-20', ...SOURCE })
   await sees(rowOf(SHOP), '成交已解除')

@@ -217,7 +217,7 @@ const checkEnforcementList = async (total) => {
 const answerStops = async () => {
   const [balance, agreement] = ['余额核定', '执行和解'].map(stage)
   const money = eventRow(yu, '收到执行款')
-  await enter('measure', 1, { measure: '以物抵债', thing: '轿车' })
+  await enter('measure', 1, { measure: '以物抵债', thing: '轿车', extent: '全部' })
   await enter('measure', 1, { measure: '执行和解' })
   await repay(2, '500.00')
   await until(async () => {
