@@ -164,9 +164,9 @@ def check_early_steps(bank, pending, enforced):
 def check_freezes(bank, suit):
     files = {"proof": make_court_pdf(["民事裁定书"])}
     row, = bank.rows("preserved", suit)
-    for thing, kind, on, until in (("账户", "存款", "2026-01-20", "2027-01-19"),
-                                   ("房屋", "不动产或其他", "2024-06-20", "2027-06-19")):
-        assert bank.save(row, files=files, on=on, thing=thing, kind=kind, until=until)[0] == 200
+    for thing, kind, on, end in (("账户", "存款", "2026-01-20", "2027-01-19"),
+                                 ("房屋", "不动产或其他", "2024-06-20", "2027-06-19")):
+        assert bank.save(row, files=files, on=on, thing=thing, kind=kind, until=end)[0] == 200
     rows = {row["thing"]: row for row in bank.rows("renewed", suit)}
     check("each standing freeze has a row, and only one that ends soon is proposed",
           {thing: (row["note"], row.get("remark")) for thing, row in rows.items()}

@@ -72,9 +72,10 @@ def check_entry_of_staff(bank, row, suit):
 
 def check_two_loans(bank, rows, suits):
     found = [(one["name"], one.get("owners")) for one in things(bank, suits[1])]
+    owned = [("工资账户", "石青禾"), ("工资账户", "邵峰"), ("望江路8号房产", "石青禾")]
     check("rows that differ only in the loan make one list, with the owners",
-          sorted(found) == [("工资账户", "石青禾"), ("工资账户", "邵峰"), ("望江路8号房产", "石青禾")]
-          and ends(bank, *suits) == ["2027-12-04", "2027-12-04", "轮候"], (found, ends(bank, *suits)))
+          (sorted(found), ends(bank, *suits)) == (owned, ["2027-12-04", "2027-12-04", "轮候"]),
+          (found, ends(bank, *suits)))
     text = paper(bank, suits[1], "enforcement").partition("财产线索：")[2].partition("收款账户")[0]
     check("the application names each once, and the waiting freeze as such",
           text.count("工资账户（已冻结，期限至2027年12月4日）") == 2
@@ -100,8 +101,9 @@ def check_two_loans(bank, rows, suits):
 
 def main():
     set_simulated_date(TODAY)
-    shared = case(3, UNPAID, 查封财产="工资账户；工资账户；望江路8号房产", 所有人="石青禾；邵峰；石青禾",
-                  轮候="否；否；是", 查封日="2026-12-05；2026-12-05；2023-03-01",
+    shared = case(3, UNPAID, 查封财产="工资账户；工资账户；望江路8号房产",
+                  所有人="石青禾；邵峰；石青禾", 轮候="否；否；是",
+                  查封日="2026-12-05；2026-12-05；2023-03-01",
                   查封到期日="2027-12-04；2027-12-04；2026-02-28")
     rows = [case(1, ENFORCED | ACCOUNTS), case(2, ENFORCED), shared, shared | {"合同编号": "AJ-3B"},
             case(4, ENFORCED, 查封财产="望江路9号房产（轮候查封）", 查封日="2023-03-01"),

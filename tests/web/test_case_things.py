@@ -17,9 +17,9 @@ from support.year.simulation import set_simulated_date
 
 check = Checks()
 TODAY = date(2027, 1, 11)
-HOUSE = {"借款人": "温秋实", "余额基准日": "2026-03-31", "本金": "400000", "利息": "0", "加倍利息": "0",
-         "此后的加倍利息": "照计", "查封财产": "望江路8号房产", "查封日": "2024-01-25",
-         "查封到期日": "2027-01-24"}
+HOUSE = {"借款人": "温秋实", "余额基准日": "2026-03-31", "本金": "400000", "利息": "0",
+         "加倍利息": "0", "此后的加倍利息": "照计", "查封财产": "望江路8号房产",
+         "查封日": "2024-01-25", "查封到期日": "2027-01-24"}
 SHARED = {"保证人": "邵峰", "保证方式": "连带", "余额基准日": "2026-03-31"}
 
 
@@ -36,10 +36,10 @@ def main():
             "SUITS": " ".join(suits), "NUMBER": shared["案号"]})
         check("the pages follow each thing", run_browser_test(world, "case_things", []))
         settle()
-        names = [row["thing"]["name"] for row in bank.officer.must_send("property?rows=all")["rows"]]
+        rows = bank.officer.must_send("property?rows=all")["rows"]
+        names = sorted(row["thing"]["name"] for row in rows)
         check("the export has each thing once",
-              sorted(names) == sorted(["望江路8号房产", "工资账户", "工资账户", "临街商铺", "定期存款"]),
-              names)
+              names == ["临街商铺", "定期存款", "工资账户", "工资账户", "望江路8号房产"], names)
     check.finish()
 
 
