@@ -1,11 +1,11 @@
 /* What a court's payment takes from its source, and what stored payments and freezes keep. */
 #include "app/litigation/judged/payment_source.h"
 
+#include "api/litigation/progress/judged_debt_fixture.h"
 #include "app/litigation/event_fixture.h"
 #include "app/litigation/history/cache/loan_history_json.h"
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/state/case_property.h"
-#include "app/litigation/judged_fixture.h"
 
 #define DESK        DEFER(judged_desk_fini) struct judged_desk d = open_enforced(state)
 #define MONEY(more) "{'on':'2025-07-10','amount':'20000','way':'法院执行款'" more "}"
