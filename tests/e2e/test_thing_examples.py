@@ -89,12 +89,14 @@ def check_sale(desk):
 
 def check_correction(desk):
     paid = desk.receive("2026-10-10", "60000")["record"]
-    paid = desk.correct(paid, source="尚未登记的扣划", thing="存款", seized_on="2026-09-10")["record"]
+    paid = desk.correct(paid, source="尚未登记的扣划", thing="存款",
+                        seized_on="2026-09-10")["record"]
     check("a correction offers the source, and may tell of a new seizure",
           desk.days_of_interest() == ["2026-09-10"] and desk.row()["thing"]["cash"] == "60000.00")
     paid = desk.correct(paid, amount="6000")["record"]
     check("another correction keeps it", desk.row()["thing"]["cash"] == "6000.00")
-    [seizure] = [one["record"] for one in desk.page("days")["entered"] if one["title"] == "执行措施"]
+    [seizure] = [one["record"] for one in desk.page("days")["entered"]
+                 if one["title"] == "执行措施"]
     desk.take(desk.entry_acts(seizure), "撤销", reason="重复")
     check("the payment's copy of the day counts if the source is revoked",
           desk.days_of_interest() == ["2026-09-10"])
@@ -145,7 +147,8 @@ def main():
         bank = ReconcilingBank(chain)
         bank.carry_out(CASES, [
             case(1, "2026-03-31", "400000", "0") | {"此后的加倍利息": "照计"},
-            *(case(n, "2026-03-31") for n in (2, 3, 4, 5)), case(5, "2026-03-31", 合同编号="AJ-5B")])
+            *(case(n, "2026-03-31") for n in (2, 3, 4, 5)),
+            case(5, "2026-03-31", 合同编号="AJ-5B")])
         for n, example in enumerate((check_sale, check_correction, check_overlong, check_waiting,
                                      check_debt_of_case), 1):
             example(Desk(bank, f"AJ-{n}"))
