@@ -1,5 +1,6 @@
 api_sources += files(
   'case_loans_view.c',
+  'property_form_view.c',
   'case_property_view.c',
   'case_summary_view.c',
   'case_timeline.c',
@@ -28,6 +29,7 @@ api_sources += files(
   'receipt_correction.c',
   'receipt_entry.c',
   'bulk_progress_page.c',
+  'bulk_things.c',
   'judgment_stage_view.c',
   'post_judgment_stage_views.c',
   'judgment_debt_view.c',

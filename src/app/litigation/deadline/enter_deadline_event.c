@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/deadline/property_naming.h"
 #include "app/litigation/history/acts/hand_in.h"
 #include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/history/acts/manual_event_forms.h"
@@ -46,7 +47,8 @@ void deadline_action_request_fini(struct deadline_action_request *x)
 
 struct deadline_action_to_store {
     const struct deadline_action_request *request;
-    const char                           *audit_action, *title;
+    const char                           *audit_action; /* NULL for the entry of an event */
+    const char                           *title;
     const char           *event, *about; /* from the entry; set when the action is recorded */
     /* The waiver request that the action concerns; its state is 0 for a new request. */
     struct waiver_request waiver;
@@ -118,25 +120,17 @@ static enum gz_err make_record_of_action(const struct deadline_action_request *x
                                          struct deadline_action_to_store      *action,
                                          json_t **out_fields, struct manual_loan_record *out)
 {
-    const char *reason = reason_of_entry(x), *party = json_member_str(x->entry, "party");
     action->event = json_member_str(x->entry, "event");
     action->about = json_member_str(x->entry, "about");
+    if (action->audit_action == NULL)
+        action->audit_action =
+            action->about[0] == 0 ? "suit_event_entered" : "suit_event_corrected";
     json_t *fields = *out_fields =
-        JSON_OBJECT_OF(PUT("event", action->event), PUT("title", action->title),
-                       PUT_IF(action->about[0] != 0, "about", action->about),
-                       PUT_IF(reason[0] != 0, "reason", reason));
+        manual_entry_record_fields(x->deadlines->history, x->entry, action->title);
     if (fields == NULL) return GZ_MEMORY;
-    for (size_t i = 0; i < entered_members_n; i++)
-        json_object_set(fields, entered_members[i].record_field,
-                        json_object_get(x->entry, entered_members[i].key));
-    if (party[0] != 0)
-        json_object_set_new(fields, "party.name",
-                            manual_entry_party_label(x->deadlines->history, party));
-    json_object_set(fields, "fee_asked", json_object_get(x->entry, "fee_asked"));
     if (action->overruled_court_dates != NULL)
         json_object_set_new(fields, "court_days", json_string(action->overruled_court_dates));
-    /* Set the field "proof" to 有 (yes) if a scan is attached, because readers of the record load
-     * only its fields, not its files. */
+    /* Readers of the record load its fields but not its files, so a field tells of the scan. */
     if (x->scan.n > 0) json_object_set_new(fields, "proof", json_string("有"));
     action->request = x;
     *out = (struct manual_loan_record){.loan_id = x->deadlines->facts.matter_id,
@@ -160,11 +154,10 @@ static enum gz_err record_staff_action_on_deadline(struct deadline_action_reques
 
 enum gz_err record_checked_manual_entry(struct deadline_action_request *x, const char *title)
 {
-    return record_staff_action_on_deadline(
-        x, (struct deadline_action_to_store){.audit_action = "suit_event_entered", .title = title});
+    return record_staff_action_on_deadline(x, (struct deadline_action_to_store){.title = title});
 }
 
-static enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
+enum gz_err require_reason_in_entry(const struct deadline_action_request *x)
 {
     return reason_of_entry(x)[0] != 0 ? GZ_OK
                                       : refuse(x->why, GZ_MALFORMED, "“理由”未填写：请写明原因");
@@ -260,6 +253,10 @@ static enum gz_err check_event_is_not_duplicate(const struct deadline_action_req
                                                 const struct manual_entry            *old,
                                                 const struct loan_event              *event)
 {
+    /* The case's list has compared these by their identifiers. */
+    if (loan_event_kind_is_in(event, ON(PRESERVED) | ON(RELEASED)) ||
+        property_has_measure_kind(event->choice))
+        return GZ_OK;
     POOL_EACH(known, history->enforcement_steps)
         if (loan_events_are_equal(known, event) &&
             (old == NULL || known->record == NULL || strcmp(known->record, old->record) != 0))
@@ -369,6 +366,9 @@ static enum gz_err check_event(struct deadline_action_request *x, enum loan_even
     replace_case_number_with_suit_reference(history, typed);
     if (kind == EVENT_FILED) TRY(entered_filing_fill_defaults(x, old, typed));
     TRY(manual_entry_parse(history, typed, &x->entry, x->why));
+    TRY(property_naming_complete(
+        &(struct property_naming){history, x->deadlines->today, typed, old, .why = x->why},
+        x->entry));
     const struct manual_entry_form *form = manual_entry_form_of_event(event_shapes[kind].name);
     struct loan_event               event = manual_entry_to_event(x->entry, &others->pool);
     TRY(pool_check_for_failed_allocation(&others->pool));
@@ -389,9 +389,7 @@ static enum gz_err check_event(struct deadline_action_request *x, enum loan_even
     if (kind == EVENT_FEE_PAID)
         add_fee_asked_by_court_to_payment(history, old, loan_event_text_as_c_string(event.suit),
                                           x->entry);
-    *out = (struct deadline_action_to_store){.audit_action = old == NULL ? "suit_event_entered"
-                                                                         : "suit_event_corrected",
-                                             .title = form->title,
+    *out = (struct deadline_action_to_store){.title = form->title,
                                              .new_suit = entered_filing_new_suit(x, &event),
                                              .hand_in = hand_in_told_by_event(x, old, &event),
                                              .number = number};
@@ -678,6 +676,7 @@ enum gz_err confirm_manual_entry(struct deadline_action_request *x)
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_ENFORCEMENT_ENDED);
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_OPERATIVE_PART);
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_CLAIM_FELL);
+    if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_OLD_PROPERTY);
     TRY(begin_entry_for_reviewer_decision(x, REVIEW_VERIFIED, c));
     return record_reviewer_decision(x, REVIEW_VERIFIED, c, "hand_entry_verified");
 }

@@ -1,4 +1,4 @@
-/* Adds the tasks about stops, balances, agreements and money that has not arrived. */
+/* Adds the tasks about stops, balances and agreements. */
 #pragma once
 #include "app/litigation/history/acts/loan_sources.h"
 #include "app/litigation/history/state/history.h"
@@ -8,6 +8,3 @@ enum gz_err debt_stop_finish_history(const struct loan_sources *s, struct loan_h
 
 /* Adds the stops and tasks that follow from each suit's agreement. */
 enum gz_err enforcement_agreement_follow(struct loan_history *h);
-
-/* Adds a task for each measure whose money has not arrived. */
-enum gz_err enforcement_measure_expect_money(struct loan_history *h);

@@ -5,7 +5,7 @@
 #include "app/form/fee_fields.h"
 #include "app/form/operative_part_form.h"
 #include "app/litigation/history/course/suit_progress.h"
-#include "app/litigation/history/gather/property_sources.h"
+#include "app/litigation/history/gather/property_entries.h"
 #include "app/litigation/history/state/debt_stop.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/operative_part_json.h"
@@ -248,7 +248,9 @@ static enum gz_err add_suit_at_court(const struct suit_sources *suit, struct loa
 enum gz_err docket_events_add_to_history(const struct loan_sources *s, struct loan_history *history,
                                          struct reported_appeals *appeals)
 {
-    POOL_EACH(suit, s->suits) requested_assets_add(suit, history);
+    POOL_EACH(suit, s->suits)
+        POOL_EACH(thing, suit->requests)
+            property_entries_add_request(history, suit->reference, thing->name, thing->number);
     for (size_t i = s->suits.n; i-- > 0;)
         if (s->suits.all[i].on_file != NULL)
             TRY(add_suit_at_court(&s->suits.all[i], history, appeals));

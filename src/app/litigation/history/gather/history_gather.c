@@ -4,6 +4,7 @@
 #include "app/litigation/history/gather/docket_to_history_events.h"
 #include "app/litigation/history/gather/liable_parties_and_collateral.h"
 #include "app/litigation/history/gather/manual_loan_events.h"
+#include "app/litigation/history/gather/property_entries.h"
 #include "app/litigation/history/gather/record_events.h"
 #include "app/litigation/history/gather/suit_details.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
@@ -61,5 +62,6 @@ enum gz_err history_reconcile(const struct loan_sources *s, struct reported_appe
     void_entries_mark_parts(&appeals, h);
     TRY(other_borrower_add_to_history(s->facts, h));
     suit_totals_add_claims(s->facts, h);
+    property_entries_finish(h); /* the case's things, and the events of their freezes */
     return GZ_OK;
 }

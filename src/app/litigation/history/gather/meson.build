@@ -6,7 +6,8 @@ app_sources += files(
   'history_gather.c',
   'liable_parties_and_collateral.c',
   'manual_loan_events.c',
-  'property_sources.c',
+  'property_entries.c',
   'record_events.c',
+  'stored_things.c',
   'suit_details.c',
 )

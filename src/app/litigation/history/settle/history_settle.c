@@ -3,7 +3,6 @@
 #include "app/litigation/history/settle/agreed_repayment_plan.h"
 #include "app/litigation/history/settle/judgment_remainder.h"
 #include "app/litigation/history/settle/judgments.h"
-#include "app/litigation/history/settle/property_rows.h"
 #include "app/litigation/history/settle/suit_recovered_payment.h"
 #include "app/litigation/history/settle/suit_totals.h"
 #include "app/litigation/history/settle/unknown_cash.h"
@@ -31,6 +30,5 @@ enum gz_err history_settle(const struct loan_sources *s, struct loan_history *h)
     book_falls_add_to_history(h);
     suit_fees_settle_undecided(h);
     unknown_cash_add_to_history(f, s->calculation, suit_settings_payments_since(s->settings), h);
-    case_property_finish(h);
     return GZ_OK;
 }

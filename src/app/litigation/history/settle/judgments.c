@@ -16,6 +16,7 @@
 #include "app/litigation/history/settle/open_stops.h"
 #include "app/litigation/history/settle/paper_stops.h"
 #include "app/litigation/history/settle/payment_places.h"
+#include "app/litigation/history/settle/property_money.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "litigation/suit_field_schema.h"
 
@@ -399,6 +400,7 @@ enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_h
 {
     const struct loan_facts       *f = s->facts;
     const struct loan_calc_result *calculation = s->calculation;
+    property_money_add_named(history);
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
         if (!suit->is_judged) continue;
@@ -409,6 +411,7 @@ enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_h
             suit_collect_received_money(&loan, suit, &history->pool);
         suit->received_payments = money.payments;
         suit->waived_fen = money.waived_fen;
+        property_money_follow_sources(case_property_list(history), history, suit);
         shared_case_set_payments(history, suit);
     }
     /* One suit's payments depend on the transfers of later suits, so those are collected first. */
@@ -433,8 +436,10 @@ enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_h
             TRY(paper_doubts_stop_sum(s, history, suit));
         }
         TRY(compare_staff_and_court_operative_parts(history, suit));
+        property_money_add_stored(history, suit);
         if (suit->part != NULL) {
             later_papers_stop_sum(history, suit);
+            property_money_add_stops(history, suit);
             enforcement_measure_add_stops(f, history, suit);
             unknown_days_stop_sum(history, suit);
             const struct suit_repayment_filter loan =
