@@ -134,6 +134,19 @@ def check_waiting(desk):
                and row["state"] in ("running", "expired", "doubtful")], desk.page("days")["rows"])
 
 
+def check_value_in_kind(desk):
+    desk.freeze("轿车", on="2025-02-02", kind="动产", until="2027-02-01")
+    desk.take(desk.row()["acts"], "登记拍卖结果", outcome="流拍", on="2026-08-10")
+    taken = desk.take(desk.row()["acts"], "登记以物抵债", on="2026-09-25", extent="全部")
+    desk.officer.must_send(f"suits/{desk.suit}/judged", {
+        "act": "transfer", "way": "以物抵债", "on": "2026-10-15", "amount": "80000",
+        "source": "以物抵债 2026-09-25 轿车"})
+    check("a value in kind counts from its ruling",
+          desk.owed()["total"] == "338508.00", desk.owed())
+    desk.take(desk.entry_acts(taken), "更正", on="2026-09-15", reason="看错")
+    check("and moves with it", desk.owed()["total"] == "338368.00", desk.owed())
+
+
 def check_debt_of_case(desk):
     said = [desk.receive(on, amount)["says"]
             for on, amount in (("2026-10-10", "150000"), ("2026-10-11", "150000"))]
@@ -148,9 +161,10 @@ def main():
         bank.carry_out(CASES, [
             case(1, "2026-03-31", "400000", "0") | {"此后的加倍利息": "照计"},
             *(case(n, "2026-03-31") for n in (2, 3, 4, 5)),
-            case(5, "2026-03-31", 合同编号="AJ-5B")])
+            case(5, "2026-03-31", 合同编号="AJ-5B"),
+            case(6, "2026-03-31", "400000", "0") | {"此后的加倍利息": "照计"}])
         for n, example in enumerate((check_sale, check_correction, check_overlong, check_waiting,
-                                     check_debt_of_case), 1):
+                                     check_debt_of_case, check_value_in_kind), 1):
             example(Desk(bank, f"AJ-{n}"))
     check.finish()
 

@@ -316,7 +316,7 @@ static enum gz_err check_received_money(const struct judgment_entry_request *x, 
                         (is_typed && seized > days_since_1970_or_zero(e.on))))
         return refuse(x->why, GZ_MALFORMED,
                       "“划拨或成交裁定日”须在法院收件日与到账日之间：请对照裁定核对日期");
-    if (seized != 0 && strcmp(e.payment_channel, PAID_IN_KIND) == 0)
+    if (seized != 0 && is_typed && strcmp(e.payment_channel, PAID_IN_KIND) == 0)
         return refuse(x->why, GZ_MALFORMED,
                       "以物抵债的裁定生效日请填入“到账日”，“划拨或成交裁定日”留空");
     if (e.amount == 0) return refuse(x->why, GZ_MALFORMED, "“金额”为 0：请填写到账金额");

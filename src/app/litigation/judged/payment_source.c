@@ -255,9 +255,9 @@ static enum gz_err name_measure(const struct sourced_payment *x, const struct pr
         return refuse(
             x->why, GZ_MALFORMED,
             "“款项来源”与款项类型不符：以物抵债的金额须选择以物抵债，执行款须选择扣划或成交");
-    return store_copy(
-        x, (struct source_copy){m->id, row == NULL ? "" : row->id, property_measure_owner(list, m),
-                                is_in_kind ? (struct date){0} : property_measure_interest_end(m)});
+    return store_copy(x, (struct source_copy){m->id, row == NULL ? "" : row->id,
+                                              property_measure_owner(list, m),
+                                              property_measure_interest_end(m)});
 }
 
 static enum gz_err name_no_source(const struct sourced_payment *x)

@@ -38,7 +38,6 @@ void property_money_follow_sources(const struct property_list *list, const struc
             !paid->has_one_limit && property_money_is_from_security(paid, h->id);
         if (m == NULL) continue;
         take_payer(h, property_measure_owner(list, m), paid);
-        if (paid->is_in_kind) continue;
         paid->seized_on = property_measure_interest_end(m);
         paid->lacks_ruling = !date_is_known(paid->seized_on) && !date_is_known(m->lifted_on);
     }
