@@ -1,4 +1,6 @@
 /* Which last days each of two defendants is shown. */
+#include <stdlib.h>
+
 #include "app/litigation/filing/defendant_deadlines.h"
 
 #include "app/litigation/filing/docket_shown_to_defendant.h"
@@ -99,6 +101,7 @@ static bool sees_suit(const char *entries, uint64_t his)
         "'events':[{'event':'served','on':'2026-02-24','suit':'S','party':'A'}]}");
     struct defendant_case_status at;
     h->events.all[0].record = "R1";
+    h->built = calloc(1, sizeof *h->built); /* The product passes a built history. */
     assert_ok(held_of_json(held, &suit));
     const struct docket told = suit.status.progress.docket;
     assert_ok(defendant_docket_add_staff_entries(&suit, &told, h));
