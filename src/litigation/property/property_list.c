@@ -1,5 +1,6 @@
 #include "litigation/property/property_list.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "litigation/deadline/procedural_deadlines.h"
@@ -85,6 +86,7 @@ static struct property describe_thing(const struct list_builder *x, const char *
         row.is_undescribed = e->is_undescribed;
         POOL_APPEND(x->pool, row.secured_loans, (struct bytes[]){bytes_str(e->loan)});
     }
+    assert(named != NULL); /* add_things takes `id` from such an entry. */
     row.name = named->name;
     row.owners = owned != NULL ? owned->owner : has_several_parties ? "" : row.owners;
     row.kind = typed != NULL ? typed->kind : CHOICE_NONE;
