@@ -24,7 +24,8 @@ struct row_actions {
 };
 
 /* Takes over `action`. `about` tells it from the row's others of its name, or is "". */
-static void offer(const struct row_actions *a, json_t *action, const char *name, const char *about)
+static void offer_action(const struct row_actions *a, json_t *action, const char *name,
+                         const char *about)
 {
     if (name == NULL) name = json_member_str(action, "name");
     json_object_set_new(action, "name",
@@ -62,10 +63,10 @@ static json_t *entry_action(const struct manual_entry_form *form, json_t *with,
 static void offer_on_freeze(const struct row_actions *a, const struct property_freeze *f,
                             const char *about)
 {
-    if (f->is_waiting) offer(a, property_form_promotion_action(f->id, NULL), NULL, about);
-    offer(a, event_action(a, "preserved", f->id, NULL), f->is_waiting ? "仍在轮候" : "登记续行",
-          about);
-    offer(a, event_action(a, "released", f->id, NULL), "登记解除", about);
+    if (f->is_waiting) offer_action(a, property_form_promotion_action(f->id, NULL), NULL, about);
+    offer_action(a, event_action(a, "preserved", f->id, NULL),
+                 f->is_waiting ? "仍在轮候" : "登记续行", about);
+    offer_action(a, event_action(a, "released", f->id, NULL), "登记解除", about);
 }
 
 static void offer_freezes(const struct row_actions *a)
@@ -76,8 +77,8 @@ static void offer_freezes(const struct row_actions *a)
         if (f->end != FREEZE_END_RELEASED)
             offer_on_freeze(a, f, n > 1 ? property_pick_describe_term(f, a->pool) : "");
     if (!property_is_gone(a->row))
-        offer(a, event_action(a, "preserved", a->row->id, NULL),
-              n == 0 ? "登记查封、冻结" : "登记另一次查封、冻结", "");
+        offer_action(a, event_action(a, "preserved", a->row->id, NULL),
+                     n == 0 ? "登记查封、冻结" : "登记另一次查封、冻结", "");
 }
 
 /* --- measures and sales ----------------------------------------------------------------------- */
@@ -112,18 +113,19 @@ static const char *day_if_ambiguous(const struct row_actions *a, const struct pr
 static void offer_lifting(const struct row_actions *a, const struct property_measure *m)
 {
     if (a->suit[0] != 0 && name_of_lifting(m) != NULL)
-        offer(a, event_action(a, "measure_lifted", m->id, NULL), name_of_lifting(m),
-              day_if_ambiguous(a, m));
+        offer_action(a, event_action(a, "measure_lifted", m->id, NULL), name_of_lifting(m),
+                     day_if_ambiguous(a, m));
 }
 
 static void offer_result(const struct row_actions *a)
 {
-    offer(a, property_form_result_action(a->offer, a->row->id, NULL), NULL, "");
+    offer_action(a, property_form_result_action(a->offer, a->row->id, NULL), NULL, "");
 }
 
 static void offer_ruling(const struct row_actions *a, const struct property_measure *m)
 {
-    offer(a, property_form_ruling_action(a->offer, m->id, NULL), NULL, day_if_ambiguous(a, m));
+    offer_action(a, property_form_ruling_action(a->offer, m->id, NULL), NULL,
+                 day_if_ambiguous(a, m));
 }
 
 static void offer_measures(const struct row_actions *a)
@@ -138,7 +140,8 @@ static void offer_measures(const struct row_actions *a)
     const bool is_enforced =
         suit_last_event_of_kinds(a->offer->loan->history, a->suit, ON(ENFORCEMENT)) != NULL;
     for (size_t i = !is_enforced; a->suit[0] != 0 && i < COUNT_OF(steps); i++)
-        offer(a, event_action(a, "measure", a->row->id, steps[i].measure), steps[i].name, "");
+        offer_action(a, event_action(a, "measure", a->row->id, steps[i].measure), steps[i].name,
+                     "");
 }
 
 /* What the thing's state calls for comes first. */
@@ -157,10 +160,11 @@ static void offer_life(const struct row_actions *a)
     if (!is_gone) offer_measures(a);
     if (!is_gone && !is_listed) offer_result(a);
     if (!is_gone && !is_sold)
-        offer(a, property_form_ruling_action(a->offer, a->row->id, NULL), NULL, "");
+        offer_action(a, property_form_ruling_action(a->offer, a->row->id, NULL), NULL, "");
     PROPERTY_EACH(m, a->things, measures, a->row) {
         if (m->result == MEASURE_IS_SOLD && !m->has_bid && !m->is_stored)
-            offer(a, property_form_result_action(a->offer, m->id, NULL), "补登成交日和成交价", "");
+            offer_action(a, property_form_result_action(a->offer, m->id, NULL),
+                         "补登成交日和成交价", "");
         offer_lifting(a, m);
     }
 }
@@ -169,14 +173,14 @@ static void offer_life(const struct row_actions *a)
 
 static void offer_value(const struct row_actions *a)
 {
-    offer(a,
-          entry_action(&property_forms[PROPERTY_FORM_VALUE],
-                       JSON_OBJECT_OF(PUT("pick", a->row->id)),
-                       (struct ui_action_button){
-                           .fields = FORM_FIELDS({"value", "价值（元）", .type = TYPED_MONEY},
-                                                 {"reason", "说明", .is_optional = true,
-                                                  .hint = "如网络询价、本行估值。"})}),
-          "登记价值", "");
+    offer_action(
+        a,
+        entry_action(&property_forms[PROPERTY_FORM_VALUE], JSON_OBJECT_OF(PUT("pick", a->row->id)),
+                     (struct ui_action_button){
+                         .fields = FORM_FIELDS({"value", "价值（元）", .type = TYPED_MONEY},
+                                               {"reason", "说明", .is_optional = true,
+                                                .hint = "如网络询价、本行估值。"})}),
+        "登记价值", "");
 }
 
 static void offer_joining(const struct row_actions *a, struct property_picks things)
@@ -185,22 +189,23 @@ static void offer_joining(const struct row_actions *a, struct property_picks thi
     POOL_EACH(other, things)
         if (other->thing != a->row) json_array_append_new(others, json_string(other->label));
     if (json_array_size(others) > 0)
-        offer(a,
-              entry_action(
-                  &property_forms[PROPERTY_FORM_SAME], JSON_OBJECT_OF(PUT("pick", a->row->id)),
-                  (struct ui_action_button){
-                      .says = "两项显示为一项，各次查封照常提醒。此后可以取消。",
-                      .fields =
-                          FORM_FIELDS({"same_as", "同一财产", TYPED_CHOICE, .options = others})}),
-              "合并同一财产", "");
+        offer_action(a,
+                     entry_action(&property_forms[PROPERTY_FORM_SAME],
+                                  JSON_OBJECT_OF(PUT("pick", a->row->id)),
+                                  (struct ui_action_button){
+                                      .says = "两项显示为一项，各次查封照常提醒。此后可以取消。",
+                                      .fields = FORM_FIELDS({"same_as", "同一财产", TYPED_CHOICE,
+                                                             .options = others})}),
+                     "合并同一财产", "");
     PROPERTY_EACH(link, a->things, links, a->row)
-        offer(a,
-              entry_action(&property_forms[PROPERTY_FORM_APART],
-                           JSON_OBJECT_OF(PUT("pick", link->thing), PUT("same_as", link->other)),
-                           (struct ui_action_button){
-                               .success_text = "已取消合并。",
-                               .fields = FORM_FIELDS({"reason", "理由", .type = TYPED_TEXT})}),
-              "取消合并", link->other_name);
+        offer_action(
+            a,
+            entry_action(&property_forms[PROPERTY_FORM_APART],
+                         JSON_OBJECT_OF(PUT("pick", link->thing), PUT("same_as", link->other)),
+                         (struct ui_action_button){
+                             .success_text = "已取消合并。",
+                             .fields = FORM_FIELDS({"reason", "理由", .type = TYPED_TEXT})}),
+            "取消合并", link->other_name);
 }
 
 /* --- the rows --------------------------------------------------------------------------------- */
@@ -296,8 +301,8 @@ json_t *case_property_view_deadline_actions(const struct deadline_action_context
     }
     a.row = property_by_row(a.things, m->row);
     if (property_measure_is_listing(m)) offer_result(&a);
-    else offer(&a, event_action(&a, "measure", a.row->id, NULL), NULL, "");
-    offer(&a, event_action(&a, "measure_lifted", m->id, NULL), name_of_lifting(m), "");
+    else offer_action(&a, event_action(&a, "measure", a.row->id, NULL), NULL, "");
+    offer_action(&a, event_action(&a, "measure_lifted", m->id, NULL), name_of_lifting(m), "");
     return a.list;
 }
 

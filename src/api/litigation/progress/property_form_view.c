@@ -147,12 +147,12 @@ bool property_form_adapt(const struct deadline_action_context *o, struct event_f
 
 /* --- the forms that only the list has --------------------------------------------------------- */
 
-static void ask(struct form *form, const struct manual_entry *old, struct form_field field)
+static void ask_field(struct form *form, const struct manual_entry *old, struct form_field field)
 {
     const char *known = old == NULL ? "" : text_of(old->field_values, field.key);
     form_declare_and_read_field(form, &field, known[0] != 0 ? known : field.initial_value);
 }
-#define ASK(form, old, ...) ask(form, old, (struct form_field){__VA_ARGS__})
+#define ASK(form, old, ...) ask_field(form, old, (struct form_field){__VA_ARGS__})
 
 static json_t *make_action(struct form *form, const struct manual_entry_form *kind,
                            const char *pick, const struct manual_entry *old,

@@ -36,7 +36,7 @@ static const char *input_text(const struct naming *x, const char *key)
     return json_member_str(x->request->input, key);
 }
 
-static enum gz_err reject(const struct naming *x, enum gz_err code, const char *sentence)
+static enum gz_err reject_name(const struct naming *x, enum gz_err code, const char *sentence)
 {
     return refuse(x->request->why, code, sentence);
 }
@@ -74,7 +74,7 @@ static void name_thing(struct naming *x, const struct property *row)
 
 static enum gz_err name_new_thing(struct naming *x)
 {
-    if (x->e.name[0] == 0) return reject(x, GZ_MALFORMED, "“财产”未填写");
+    if (x->e.name[0] == 0) return reject_name(x, GZ_MALFORMED, "“财产”未填写");
     x->e.thing = new_id(x, "thing");
     /* The list would otherwise take a request of that name for this thing's. */
     POOL_EACH(row, x->list->rows)
@@ -107,7 +107,7 @@ static enum gz_err ask_which(const struct naming *x, const char *question)
 static enum gz_err reject_repetition(struct naming *x, const struct property_entry *known)
 {
     x->request->repeated = known->record;
-    return reject(x, GZ_CONFLICT, "该记录已存在，无需重复登记");
+    return reject_name(x, GZ_CONFLICT, "该记录已存在，无需重复登记");
 }
 
 static enum gz_err name_freeze_by_name(struct naming *x)
@@ -141,7 +141,7 @@ static enum gz_err name_released_freeze(struct naming *x)
     const struct property_freeze *found = x->pick.freeze;
     const struct property_named   row = {x->e.name, .owner = ""};
     if (found == NULL && x->e.name[0] == 0)
-        return reject(x, GZ_MALFORMED, "“" PICK_LABEL "”未选择：请选择解除的查封、冻结");
+        return reject_name(x, GZ_MALFORMED, "“" PICK_LABEL "”未选择：请选择解除的查封、冻结");
     POOL_EACH(f, x->list->freezes) {
         if (x->pick.freeze != NULL || f->end == FREEZE_END_RELEASED ||
             !property_is_namesake(x->list, property_by_row(x->list, f->row), row))
@@ -150,8 +150,8 @@ static enum gz_err name_released_freeze(struct naming *x)
         found = f;
     }
     if (found == NULL)
-        return reject(x, GZ_CONFLICT,
-                      "本案没有该财产尚未解除的查封、冻结：请核对名称，或先登记查封");
+        return reject_name(x, GZ_CONFLICT,
+                           "本案没有该财产尚未解除的查封、冻结：请核对名称，或先登记查封");
     name_freeze(x, found);
     return GZ_OK;
 }
@@ -162,7 +162,7 @@ static enum gz_err check_freeze_has_begun(const struct naming *x)
         if (!e->is_revoked && e->act == PROPERTY_FREEZE && strcmp(e->freeze, x->e.freeze) == 0 &&
             !date_is_before(x->e.on, e->on))
             return GZ_OK;
-    return reject(x, GZ_MALFORMED, "所填日期早于该次查封、冻结之日：请对照文书核对");
+    return reject_name(x, GZ_MALFORMED, "所填日期早于该次查封、冻结之日：请对照文书核对");
 }
 
 /* The list itself tells to which day the term would count. A sheet's freeze keeps its first day, so
@@ -191,7 +191,7 @@ static enum gz_err check_term(struct naming *x, const json_t *entry)
 {
     const struct date lawful = date_is_known(x->e.until) ? find_lawful_end(x) : x->e.until;
     if (date_is_before(x->e.until, x->e.on))
-        return reject(x, GZ_MALFORMED, "“到期日”早于所填的起始日：请对照文书核对日期");
+        return reject_name(x, GZ_MALFORMED, "“到期日”早于所填的起始日：请对照文书核对日期");
     if (!date_is_before(lawful, x->e.until) || property_fields_has_term_reason(entry)) return GZ_OK;
     return refuse_all(x->request->why, GZ_MALFORMED,
                       "“到期日”超过法定最长期限（存款一年，动产二年，其他三年），最晚应为 ",
@@ -241,12 +241,14 @@ static enum gz_err name_lifted_measure(struct naming *x, struct property_picks o
     POOL_EACH(one, open) {
         if (x->pick.measure != NULL || !is_described(x, one->measure)) continue;
         if (found != NULL)
-            return reject(x, GZ_CONFLICT, "本案有多项这样的措施：请在“" PICK_LABEL "”中选择一项");
+            return reject_name(x, GZ_CONFLICT,
+                               "本案有多项这样的措施：请在“" PICK_LABEL "”中选择一项");
         found = one->measure;
     }
     if (found == NULL)
-        return reject(x, GZ_CONFLICT,
-                      "解除日之前未登记过该项措施：请核对措施、被执行人和财产，或先登记“执行措施”");
+        return reject_name(
+            x, GZ_CONFLICT,
+            "解除日之前未登记过该项措施：请核对措施、被执行人和财产，或先登记“执行措施”");
     name_measure(x, found);
     return GZ_OK;
 }
@@ -263,9 +265,10 @@ static enum gz_err name_sale(struct naming *x)
                               property_measure_is_open_listing(m);
     if (!takes_ruling ||
         (x->e.act != PROPERTY_RULED && (m->is_stored || !date_is_known(m->ruled_on))))
-        return reject(x, GZ_CONFLICT, STALE_PICK);
+        return reject_name(x, GZ_CONFLICT, STALE_PICK);
     if (x->e.act == PROPERTY_UNSOLD)
-        return reject(x, GZ_CONFLICT, "该次拍卖已有成交裁定：流拍的是另一次的，请另行登记拍卖结果");
+        return reject_name(x, GZ_CONFLICT,
+                           "该次拍卖已有成交裁定：流拍的是另一次的，请另行登记拍卖结果");
     name_measure(x, m);
     return GZ_OK;
 }
@@ -348,7 +351,7 @@ static enum gz_err name_ended_freezes(struct naming *x)
         if (answer[0] == 0 && n == 1) answer = ENDS_YES;
         if (strcmp(answer, ENDS_YES) == 0) TRY(buf_add_all(&ids, ids.n > 0 ? " " : "", f->id));
         else if (strcmp(answer, ENDS_NO) != 0)
-            return reject(
+            return reject_name(
                 x, GZ_MALFORMED,
                 "请逐项选择该财产的查封、冻结是否随之解除：可在“财产”页签该财产的菜单中登记");
     }
@@ -362,7 +365,7 @@ static enum gz_err check_transfer(struct naming *x, const json_t *entry)
     if ((x->e.act != PROPERTY_RULED && !is_in_kind) || x->e.thing[0] == 0 || x->e.is_stored)
         return GZ_OK;
     if (!property_fields_has_extent(entry))
-        return reject(x, GZ_MALFORMED, "“" EXTENT_LABEL "”未选择：请对照裁定选择全部或部分");
+        return reject_name(x, GZ_MALFORMED, "“" EXTENT_LABEL "”未选择：请对照裁定选择全部或部分");
     return name_ended_freezes(x);
 }
 
@@ -375,9 +378,9 @@ static enum gz_err name_pair(struct naming *x, struct property_picks things)
         property_picks_find(x->request->history, things, input_text(x, "same_as"));
     const bool is_parting = x->e.act == PROPERTY_PARTED;
     if (x->pick.thing == NULL || (is_parting && other.thing != x->pick.thing))
-        return reject(x, GZ_CONFLICT, STALE_PICK);
+        return reject_name(x, GZ_CONFLICT, STALE_PICK);
     if (other.thing == NULL || (!is_parting && other.thing == x->pick.thing))
-        return reject(x, GZ_MALFORMED, "“同一财产”须为本案的另一项财产：请刷新页面后选择");
+        return reject_name(x, GZ_MALFORMED, "“同一财产”须为本案的另一项财产：请刷新页面后选择");
     name_thing(x, x->pick.thing);
     x->e.thing = x->pick.id;
     x->e.other = other.id;
@@ -412,7 +415,7 @@ static enum gz_err give_identifiers(struct naming *x, struct property_picks pick
     case PROPERTY_RELEASED: return name_released_freeze(x);
     case PROPERTY_PROMOTED:
         if (x->pick.freeze == NULL || !x->pick.freeze->is_waiting)
-            return reject(x, GZ_CONFLICT, "该查封、冻结不在轮候中：请刷新页面");
+            return reject_name(x, GZ_CONFLICT, "该查封、冻结不在轮候中：请刷新页面");
         name_freeze(x, x->pick.freeze);
         return GZ_OK;
     case PROPERTY_MEASURE: x->e.measure = new_id(x, "measure"); return name_thing_of_measure(x);
@@ -424,7 +427,7 @@ static enum gz_err give_identifiers(struct naming *x, struct property_picks pick
     case PROPERTY_PARTED: return name_pair(x, picks);
     default:
         name_thing(x, x->pick.thing);
-        return is_moved ? GZ_OK : reject(x, GZ_CONFLICT, STALE_PICK);
+        return is_moved ? GZ_OK : reject_name(x, GZ_CONFLICT, STALE_PICK);
     }
 }
 
@@ -457,7 +460,7 @@ static enum gz_err check_entry(struct naming *x, const json_t *entry)
     const enum property_act act = x->e.act;
     if (date_is_before(x->request->today, x->e.on) &&
         (act == PROPERTY_PROMOTED || (act >= PROPERTY_UNSOLD && act <= PROPERTY_RULED)))
-        return reject(x, GZ_MALFORMED, "所填日期晚于今日，只能登记已发生的事项");
+        return reject_name(x, GZ_MALFORMED, "所填日期晚于今日，只能登记已发生的事项");
     POOL_EACH(known, x->list->entries)
         if (says_the_same(x, known)) return reject_repetition(x, known);
     if (act == PROPERTY_PROMOTED || act == PROPERTY_RELEASED) TRY(check_freeze_has_begun(x));
@@ -483,7 +486,7 @@ static enum gz_err read_pick(struct naming *x, const char *event, struct propert
     x->is_new = strcmp(text, PICK_NEW) == 0 || strcmp(text, PICK_NEW_LABEL) == 0;
     if (text[0] == 0 || x->is_new) return GZ_OK;
     x->pick = property_picks_find(h, *out, text);
-    return fits_act(x->pick, x->e.act) ? GZ_OK : reject(x, GZ_CONFLICT, STALE_PICK);
+    return fits_act(x->pick, x->e.act) ? GZ_OK : reject_name(x, GZ_CONFLICT, STALE_PICK);
 }
 
 enum gz_err property_naming_complete(struct property_naming *request, json_t *entry)
@@ -497,7 +500,8 @@ enum gz_err property_naming_complete(struct property_naming *request, json_t *en
     TRY(read_pick(&x, event, &picks));
     const bool has_measure = x.e.act == PROPERTY_MEASURE || x.e.act == PROPERTY_LIFTED;
     if (has_measure && x.pick.measure == NULL && !property_has_measure_kind(x.e.measure_kind))
-        return x.e.measure_kind != CHOICE_NONE ? GZ_OK : reject(&x, GZ_MALFORMED, "“措施”未填写");
+        return x.e.measure_kind != CHOICE_NONE ? GZ_OK
+                                               : reject_name(&x, GZ_MALFORMED, "“措施”未填写");
     POOL_EACH(known, x.list->entries)
         if (request->old != NULL && x.was == NULL &&
             strcmp(known->record, request->old->record) == 0)

@@ -28,7 +28,7 @@ static struct property_entries own_entries(const struct loan_history *h)
     return h->property == NULL ? (struct property_entries){0} : h->property->own;
 }
 
-static const char *copy(struct loan_history *h, const char *text)
+static const char *copy_text(struct loan_history *h, const char *text)
 {
     return pool_copy_string(&h->pool, bytes_str(text));
 }
@@ -42,12 +42,12 @@ static const char *thing_of_text(struct loan_history *h, struct bytes text, size
     char                                 numbered[sizeof key.text + 24];
     if (key.text[0] == 0) return "";
     (void)snprintf(numbered, sizeof numbered, "%s\n%zu", key.text, earlier_n);
-    return copy(h, property_id_of(h->id, earlier_n == 0 ? key.text : numbered).text);
+    return copy_text(h, property_id_of(h->id, earlier_n == 0 ? key.text : numbered).text);
 }
 
 static const char *freeze_of_thing(struct loan_history *h, const char *thing)
 {
-    return copy(h, property_id_of(thing, "freeze").text);
+    return copy_text(h, property_id_of(thing, "freeze").text);
 }
 
 static const char *name_of_key(struct loan_history *h, const char *key)
@@ -81,11 +81,11 @@ void property_entries_add_security(struct loan_history *h, const struct loan_sec
     POOL_EACH(e, known)
         earlier_n += e->act == PROPERTY_SECURITY && bytes_equal_c_string(buf_bytes(&name), e->name);
     if (earlier_n > 0 && s->details == NULL) return;
-    add_entry(h, (struct property_entry){PROPERTY_SECURITY,
-                                         .thing = thing_of_text(h, buf_bytes(&name), earlier_n),
-                                         .name = pool_copy_string(&h->pool, buf_bytes(&name)),
-                                         .owner = copy(h, s->owners), .security = given.security,
-                                         .is_undescribed = s->details == NULL});
+    add_entry(h, (struct property_entry){
+                     PROPERTY_SECURITY, .thing = thing_of_text(h, buf_bytes(&name), earlier_n),
+                     .name = pool_copy_string(&h->pool, buf_bytes(&name)),
+                     .owner = copy_text(h, s->owners), .security = given.security,
+                     .is_undescribed = s->details == NULL});
 }
 
 /* A motion that renews a freeze repeats its number. Two numbers are two things. */
@@ -103,9 +103,9 @@ void property_entries_add_request(struct loan_history *h, const char *suit, stru
         earlier_n += strcmp(e->suit, suit) == 0 && bytes_equal_c_string(name, e->name);
     }
     const char *thing = thing_of_text(h, name, earlier_n);
-    add_entry(h,
-              (struct property_entry){PROPERTY_REQUESTED, .suit = copy(h, suit), .thing = thing,
-                                      .name = pool_copy_string(&h->pool, name), .other = frozen});
+    add_entry(h, (struct property_entry){PROPERTY_REQUESTED, .suit = copy_text(h, suit),
+                                         .thing = thing, .name = pool_copy_string(&h->pool, name),
+                                         .other = frozen});
     if (number > 0)
         add_entry(h, (struct property_entry){PROPERTY_JOINED, .thing = thing, .other = frozen});
 }
@@ -117,8 +117,8 @@ static void add_lead(struct loan_history *h, const struct judgment_entry *e)
     h->pool.has_failed |= buf_add_all(&text, e->party_name, "：", e->asset_lead) != GZ_OK;
     add_entry(h, (struct property_entry){PROPERTY_LEAD, .on = date_in_beijing(e->entered.at),
                                          .thing = thing_of_text(h, buf_bytes(&text), 0),
-                                         .name = copy(h, e->asset_lead),
-                                         .owner = copy(h, e->party_name)});
+                                         .name = copy_text(h, e->asset_lead),
+                                         .owner = copy_text(h, e->party_name)});
 }
 
 /* --- staff's entries -------------------------------------------------------------------------- */
@@ -171,8 +171,8 @@ static enum gz_err add_manual_entry(struct loan_history *h, const struct manual_
     if ((e.act == PROPERTY_MEASURE || e.act == PROPERTY_LIFTED) &&
         !property_has_measure_kind(e.measure_kind))
         return GZ_OK;
-    e.record = copy(h, entry->record);
-    e.origin = copy(h, entry->first_record);
+    e.record = copy_text(h, entry->record);
+    e.origin = copy_text(h, entry->first_record);
     e.place = e.on;
     e.on = entry->on;
     e.is_revoked = entry->state != ENTERED_IN_FORCE;

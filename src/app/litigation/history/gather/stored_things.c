@@ -98,8 +98,8 @@ static bool is_named_by(const struct loan_history *h, const struct source *s,
     return date_is_same(s->ruled_on, paid->seized_on) && may_have_brought(h, s, paid);
 }
 
-static bool fits(const struct loan_history *h, struct sources list, const struct source *s,
-                 const struct received_payment *paid)
+static bool fits_source(const struct loan_history *h, struct sources list, const struct source *s,
+                        const struct received_payment *paid)
 {
     POOL_EACH(other, list)
         if (is_named_by(h, other, paid)) return is_named_by(h, s, paid);
@@ -112,7 +112,7 @@ static struct source *find_source(const struct loan_history *h, struct sources l
 {
     struct source *first = NULL;
     POOL_EACH(s, list) {
-        if (!fits(h, list, s, paid)) continue;
+        if (!fits_source(h, list, s, paid)) continue;
         if (first != NULL && first->row != s->row) return NULL;
         if (first == NULL) first = s;
     }
@@ -156,7 +156,7 @@ bool stored_things_may_be_guarantors(const struct loan_history     *h,
     POOL_EACH(s, list) {
         const char *owner = key_of(h, property_measure_owner(case_property_list(h), s->measure));
         if (owner != NULL && loan_history_party_by_key(h, owner)->is_guarantor &&
-            fits(h, list, s, paid))
+            fits_source(h, list, s, paid))
             return true;
     }
     return false;

@@ -18,7 +18,7 @@ static enum freeze_state state_of_freezes(const struct motion_builder *loan,
     return property_freeze_state(property_main_freeze(list, p, loan->day), loan->day);
 }
 
-static bool secures(const struct property *p, const struct motion_builder *loan)
+static bool secures_loan(const struct property *p, const struct motion_builder *loan)
 {
     return identifier_list_contains(p->secured_loans, bytes_str(loan->context->history->id));
 }
@@ -26,8 +26,8 @@ static bool secures(const struct property *p, const struct motion_builder *loan)
 /* A court may have released a thing because it is exempt or another's, so that alone is no lead. */
 static bool is_worth_naming(const struct motion_builder *loan, const struct property *p)
 {
-    if (property_is_gone(p) || (p->is_undescribed && !secures(p, loan))) return false;
-    return state_of_freezes(loan, p) != FREEZE_RELEASED || secures(p, loan) ||
+    if (property_is_gone(p) || (p->is_undescribed && !secures_loan(p, loan))) return false;
+    return state_of_freezes(loan, p) != FREEZE_RELEASED || secures_loan(p, loan) ||
            date_is_known(p->lead_on);
 }
 
@@ -95,7 +95,7 @@ static enum gz_err describe_rights(const struct motion_builder *loan, const stru
                                    struct buf *out)
 {
     const struct property_list *list = case_property_list(loan->context->history);
-    if (secures(p, loan) && !p->is_undescribed)
+    if (secures_loan(p, loan) && !p->is_undescribed)
         TRY(buf_add_all(out, "合同约定的", property_security_label(p)));
     if (state_of_freezes(loan, p) == FREEZE_LAPSED)
         return describe_freeze(loan, property_main_freeze(list, p, loan->day), out);
@@ -134,7 +134,7 @@ enum gz_err enforcement_property_add_loan(struct motion_builder       *d,
     POOL_EACH(p, rows) {
         DEFER(wiped_buf_fini) struct buf line = {0};
         if (!is_worth_naming(loan, p) || belongs_to_stranger(loan, p)) continue;
-        if (is_named(d, p) && !secures(p, loan)) continue;
+        if (is_named(d, p) && !secures_loan(p, loan)) continue;
         TRY(describe_thing(loan, p, &line));
         TRY(json_put(d->kind_data, p->id, json_of_bytes(buf_bytes(&line))));
     }
