@@ -145,6 +145,8 @@ def check_value_in_kind(desk):
           desk.owed()["total"] == "338508.00", desk.owed())
     desk.take(desk.entry_acts(taken), "更正", on="2026-09-15", reason="看错")
     check("and moves with it", desk.owed()["total"] == "338368.00", desk.owed())
+    desk.correct(desk.page("judged")["debt"]["came_in"][0]["record"], source="其他")
+    check("without a source it counts from its own day", desk.days_of_interest() == [None])
 
 
 def check_debt_of_case(desk):

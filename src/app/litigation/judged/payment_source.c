@@ -269,6 +269,8 @@ static enum gz_err name_no_source(const struct sourced_payment *x)
                                          x->of->today, &pool)))
         return refuse(x->why, GZ_MALFORMED,
                       "“款项来源”未选择：请对照法院的文书选择；都不是的，请选择“" OTHER_LABEL "”");
+    /* A value in kind has no day of its own here, so this one was copied from its former source. */
+    if (is_in_kind && x->of->old != NULL) json_object_del(x->entry, "seized_on");
     json_object_del(x->entry, "source_thing");
     return json_put(x->entry, "source", json_string(PAYMENT_SOURCE_OTHER));
 }
