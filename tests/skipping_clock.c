@@ -18,6 +18,7 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/queue.h>
+#include <sys/select.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -154,6 +155,15 @@ REPLACE(int, nanosleep, const struct timespec *time, struct timespec *left)
 REPLACE(int, usleep, useconds_t us)
 {
     const struct timespec time = timespec_plus((struct timespec){0}, us * INT64_C(1000));
+    return shifted_nanosleep(&time, NULL);
+}
+
+/* The sandbox sleeps in this way when it has a FAKETIME. */
+REPLACE(int, select, int n, fd_set *reads, fd_set *writes, fd_set *errors, struct timeval *limit)
+{
+    if (shared == NULL || n > 0 || limit == NULL)
+        return NEXT(select)(n, reads, writes, errors, limit);
+    const struct timespec time = {limit->tv_sec, limit->tv_usec * 1000};
     return shifted_nanosleep(&time, NULL);
 }
 

@@ -12,9 +12,10 @@ from support.court.court_commands import (
     CourtCommands, SandboxCaseSystem, configure_case_system, connect_bank_to_platform)
 from support.waiting import IDLE_STEPS_MS, settle
 
-# It wakes from a timer, starts a child that computes, and only then writes its file.
-LATE_WORKER = """import pathlib, subprocess, sys, time
-time.sleep(5)
+# It sleeps in both ways of the sandbox, starts a child that computes, and then writes its file.
+LATE_WORKER = """import pathlib, select, subprocess, sys, time
+time.sleep(1)
+select.select([], [], [], 4)
 subprocess.run([sys.executable, "-c", "import time\\nwhile time.process_time() < 0.5: pass"])
 pathlib.Path(sys.argv[1]).touch()"""
 check = Checks()
