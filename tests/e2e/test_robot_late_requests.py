@@ -37,6 +37,8 @@ let sought = ''
 const search = () => (shown.textContent = '已查询 ' + (sought = no.value))
 setInterval(async () => (rows.innerHTML = await (await fetch('/rows?' + sought)).text()), 6000)
 </script>"""
+# On a busy machine the timer can run during the shortest step, so this one never asks.
+NEVER_IN_TIME = POLLING.replace("async () => (rows", "async () => 0 && (rows")
 LATE_TABLE = """<label>合同编号<input id=no></label>
 <button onclick="sought = no.value">查询</button>
 <div id=box></div><script>
@@ -100,7 +102,7 @@ def check_polling(check):
              search + READ.replace("}", ", 可没有: 是}"))
     with ThreadPoolExecutor() as pool:
         first, second, hasty, optional = pool.map(read_polling_page, flows,
-                                                  (POLLING, POLLING, POLLING, LATE_TABLE))
+                                                  (POLLING, POLLING, NEVER_IN_TIME, LATE_TABLE))
     check("a table that its page fills every 6 seconds is not taken for empty",
           first.read == [ROW], first.told)
     check("  nor is the first loan's guarantor taken for the second's",

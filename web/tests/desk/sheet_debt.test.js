@@ -11,10 +11,10 @@ const openImport = async (user) => {
   const page = await openPage(browser, `${BANK}/suits/import`)
   await page.setViewportSize({ width: 1366, height: 768 })
   await signIn(page, user, process.env.PASSWORD)
-  await sees(page, '将表格和扫描件拖至此处')
   return page
 }
 const officer = await openImport('jingban')
+await sees(officer, '将表格和扫描件拖至此处')
 const debt = officer.getByRole('group', { name: '欠款构成' })
 const tick = officer.getByLabel('已核对欠款构成')
 const upload = (name) => officer.locator('input[type=file]').setInputFiles(`${FOLDER}/${name}`)
