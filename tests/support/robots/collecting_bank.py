@@ -12,8 +12,7 @@ from documents import TEMPLATE_VERSION, TEMPLATES
 from old_loans import NUMBERS, address
 from parties import OWNER
 
-# The engine lies beside the shipped program, one folder above the program with hooks.
-ENGINE = Path(PROGRAM).resolve().parents[1] / "recognition"
+ENGINE = Path(PROGRAM).resolve().with_name("recognition")
 HAS_ENGINE = (ENGINE / ".packages").exists()
 
 
