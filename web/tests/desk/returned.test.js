@@ -84,7 +84,7 @@ const WAYS = {
   ],
   authority_unclear: [
     changeSettings('修改代理人', { 代理人一电话: '15410000077' }),
-    '已提交',
+    '无法核对',
     ['起诉状', '15410000077'],
   ],
   jurisdiction_unclear: [addText('合同在青棠区履行。'), '无法核对', ['起诉状', '合同在青棠区履行']],
@@ -94,17 +94,17 @@ const WAYS = {
     '已提交',
     ['起诉状', '新民路66号'],
   ],
-  signature_missing: [reseal, '已提交'],
+  signature_missing: [reseal, '无法核对'],
   evidence_unreadable: [replaceContract, '已提交'],
   evidence_differs: [
     (here) => explain(here, '原件当面提交'),
     '无法核对',
     ['补正说明', '原件当面提交'],
   ],
-  evidence_list_missing: [reseal, '已提交'],
+  evidence_list_missing: [reseal, '无法核对'],
   service_address_missing: [
     changeSettings('修改原告送达地址', { 收件人: '安然' }),
-    '已提交',
+    '无法核对',
     ['送达地址确认书', '安然'],
   ],
 }

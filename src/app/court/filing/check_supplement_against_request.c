@@ -36,6 +36,12 @@ static bool is_new_file(const struct supplement_comparison_input *in, const char
 
 /* --- checking the supplement's documents ------------------------------------------------------ */
 
+static void name_new_file(struct filed_document file, struct defect_fix_check_result *check)
+{
+    (void)json_array_append_new(check->files,
+                                json_pack("{s:s, s:s}", "name", file.name, "sm3", file.sm3));
+}
+
 static void mark_defect_fixed_if_file_is_new(const struct supplement_comparison_input *in,
                                              struct filed_document file, bool is_new,
                                              struct defect_fix_check_result *check)
@@ -45,8 +51,7 @@ static void mark_defect_fixed_if_file_is_new(const struct supplement_comparison_
     char               note[NOTE_SIZE];
     if (is_new) {
         improve_defect_check_result(check, SUPPLEMENT_RECEIVED, "");
-        (void)json_array_append_new(check->files,
-                                    json_pack("{s:s, s:s}", "name", file.name, "sm3", file.sm3));
+        name_new_file(file, check);
         return;
     }
     if (at.n < DATE_TEXT_SIZE || date_decode(bytes_slice(at, 0, DATE_TEXT_SIZE - 1), &day) != GZ_OK)
@@ -55,12 +60,30 @@ static void mark_defect_fixed_if_file_is_new(const struct supplement_comparison_
     improve_defect_check_result(check, SUPPLEMENT_MISSING, note);
 }
 
+/* The plaintiff's program writes every paper but the proofs of identity anew for each draft. So new
+ * bytes show only that a missing paper has come, and not that a faulty one was mended. */
+static bool may_be_regenerated(const struct filing_content *suit, const char *document_type)
+{
+    if (strcmp(document_type, "identity") == 0) return false;
+    POOL_EACH(paper, suit->documents)
+        if (strcmp(paper->document_type, document_type) == 0) return true;
+    return false;
+}
+
 static void check_supplied_documents(const struct supplement_comparison_input *in,
                                      const char *document_type, struct defect_fix_check_result *f)
 {
-    POOL_EACH(paper, in->supplement->documents)
-        if (strcmp(paper->document_type, document_type) == 0)
-            mark_defect_fixed_if_file_is_new(in, *paper, is_new_file(in, paper->sm3), f);
+    POOL_EACH(paper, in->supplement->documents) {
+        if (strcmp(paper->document_type, document_type) != 0) continue;
+        const bool is_new = is_new_file(in, paper->sm3);
+        if (!is_new || !may_be_regenerated(in->suit_before, document_type)) {
+            mark_defect_fixed_if_file_is_new(in, *paper, is_new, f);
+            continue;
+        }
+        improve_defect_check_result(f, SUPPLEMENT_UNCHECKED,
+                                    "已收到该文书的新版本，是否已按要求补正，需人工审查");
+        name_new_file(*paper, f);
+    }
 }
 
 /* The plaintiff's program makes some exhibits anew for each draft, such as the table of interest.

@@ -8,6 +8,7 @@
 
 static const char policy[] =
     "{'reasons':[{'code':'identity_unclear','slot':'identity','pointer':'/documents'},"
+    "{'code':'evidence_list_missing','slot':'evidence_list','pointer':'/documents'},"
     "{'code':'defendant_unclear','pointer':'/participants'},"
     "{'code':'jurisdiction_unclear','pointer':'/elements/jurisdiction_clause'},"
     "{'code':'evidence_unreadable','pointer':'/evidence'},"
@@ -17,6 +18,7 @@ static const char suit[] =
     "{'role':'defendant','name':'乙','address':'某街'},{'role':'defendant','name':'丙'}],"
     "'elements':{'jurisdiction_clause':'第十条',"
     "'other_facts':'约定的诉讼文书送达地址：乙，某街，1；丙，某路，2'},"
+    "'documents':[{'slot':'complaint','sm3':'old'},{'slot':'identity','sm3':'old'}],"
     "'evidence':[{'number':4,'sm3':'old','certificate':'c'}]}";
 
 /* "says note" of the one reason. result: of evidence 4 now. */
@@ -125,6 +127,16 @@ static void evidence_has_to_verify(void **)
                   "未提交 证据 4 当前为“未附证书”");
 }
 
+static void a_regenerated_paper_proves_no_mend(void **)
+{
+    static const char doubt[] = "无法核对 已收到该文书的新版本，是否已按要求补正，需人工审查";
+    NEVER_SAYS("已提交",
+               assert_answer("signature_missing",
+                             "{'documents':[{'slot':'complaint','sm3':'new'}]}", "matches", doubt));
+    assert_answer("evidence_list_missing", "{'documents':[{'slot':'evidence_list','sm3':'new'}]}",
+                  "matches", "已提交 ");
+}
+
 static void a_regenerated_exhibit_is_no_new_file(void **)
 {
     static const char table[] = "{'evidence':[{'number':4,'sm3':'new','records':['r']}]}",
@@ -149,6 +161,7 @@ int main(void)
         cmocka_unit_test(a_new_address_for_service_answers_the_request),
         cmocka_unit_test(a_reply_stands_beside_its_reason_and_supplies_nothing),
         cmocka_unit_test(evidence_has_to_verify),
+        cmocka_unit_test(a_regenerated_paper_proves_no_mend),
         cmocka_unit_test(a_regenerated_exhibit_is_no_new_file),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
