@@ -12,6 +12,7 @@ from contextlib import chdir
 from importlib import import_module
 from pathlib import Path
 
+import yaml
 
 from support.browser import node_for_browser
 from support.consortium import PROGRAM, ROOT, Checks, free_ports, run
@@ -91,7 +92,8 @@ def check_running_again(check, stage, pages):
     house.ahead_s = rehearsal.LAST_DAY * 86400
     stage.wait_answering = lambda _: None  # It lists alarms, which now needs a session.
     stage.restart_later(rehearsal.LAST_DAY)
-    house.sign_in_administrators(phone.port)
+    house.sign_in_administrators(
+        yaml.safe_load(stage.config("bank").read_bytes())["pages_port"])
     export = check_named_export(check, stage, house)
     original = max(stage.folders["bank"].glob("identity/??/*"), key=lambda p: p.stat().st_size)
     content = original.read_bytes()

@@ -55,8 +55,10 @@ class BankAlone(InstalledConsortium):
         facts["bank"] = [{"name": FULL_NAME}]
         (overdue / "suit-facts.json").write_text(json.dumps(facts))
         shutil.copytree(self.bank / "example-mappings", self.bank / "mappings", dirs_exist_ok=True)
-        self.config.write_text(self.config.read_text().replace(
-            "suits: suits.json", f"suits: {overdue}/suit-facts.json") + tsa_settings)
+        # On this one host, the courts' platform needs the port that the customers were given.
+        text = re.sub(r"(?m)^customer_(port|url): .*\n", "", self.config.read_text())
+        self.config.write_text(
+            text.replace("suits: suits.json", f"suits: {overdue}/suit-facts.json") + tsa_settings)
         self.start("bank")
         self.wait_ready()
         for name, role in ("yu", "officer"), ("feng", "reviewer"):
