@@ -45,6 +45,7 @@ fields:
   - {name: fee_kind, label: 费用种类, type: text, max: 16, class: C1, mask: none, required: false}
   - {name: fee_sum, label: 缴费或退费的金额, type: money, class: C2, mask: none, store: business, required: false}
   - {name: fee_rest, label: 是否退清, type: text, max: 16, class: C1, mask: none, required: false}
+  - {name: fee_refund_of, label: 退还的费用, type: text, max: 16, class: C1, mask: none, required: false}
   - {name: served_by, label: 送达方式, type: text, max: 16, class: C1, mask: none, required: false}
   - {name: paper_says, label: 从凭据读出的二审结果的代码, type: text, max: 16, class: C2, mask: none, store: business, required: false}
   - {name: result_reason, label: 结果与文书不同的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
@@ -59,7 +60,7 @@ fields:
   - {name: books.complete, label: 账面欠息是否完整, type: enum, choices: [是, 否], class: C2, mask: none, store: business, required: false}
   - {name: payment_code, label: 缴款码, type: text, max: 64, class: C2, mask: last6, store: business, required: false}
   - {name: number_reason, label: 案号无误的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
-  - {name: fee_reason, label: 另行缴费的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
+  - {name: fee_reason, label: 另行缴费或确认无误的理由, type: text, max: 64, class: C2, mask: hidden, required: false}
   - {name: thing_value, label: 财产价值, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: auction_outcome, label: 拍卖结果, type: text, max: 16, class: C2, mask: none, store: business, required: false}
   - {name: same_thing, label: 同一财产, type: text, max: 64, class: C2, mask: hidden, required: false}

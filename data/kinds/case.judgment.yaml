@@ -55,6 +55,7 @@ fields:
   - {name: seized_on, label: 划拨或成交裁定日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
   - {name: accrues, label: 各笔继续计息的基数和利率, type: text, max: 6000, class: C2, mask: hidden, store: business, required: false}
   - {name: own_fee, label: 本行负担的诉讼费, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: outlays, label: 执行中垫付的费用, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: fee_outlays, label: 被告付的公告费、鉴定费等, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: fee_acceptance, label: 文书所列的受理费, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: fee_freeze, label: 文书所列的保全费, type: money, class: C2, mask: hidden, store: business, required: false}

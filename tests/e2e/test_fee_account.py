@@ -4,7 +4,7 @@ debt, the refunds and the application. All people are invented."""
 from datetime import date
 
 from support.bank.monthly_bank import BORROWER, CASES, LOANS, case_row, scans_of
-from support.bank.reconciling_bank import OCTOBER, TODAY, ReconcilingBank, loan
+from support.bank.reconciling_bank import NOVEMBER, OCTOBER, TODAY, ReconcilingBank, case, loan
 from support.bank.staff_forms import fee_item, progress_entry
 from support.consortium import Checks, Consortium
 from support.court.judgment_pdfs import text_to_pdf
@@ -21,6 +21,7 @@ DECIDED, FINAL, LATER = "2026-11-10", "2026-11-30", date(2026, 12, 15)
     f"HT-{n}" for n in range(1, 8)]
 FEES = {"一审受理费": "2360", "保全费": "1035", "公告费": "260"}
 ALL_FEES = "案件受理费2360元、保全费1035元、公告费260元，"
+OUTLAYS = "执行中垫付的费用"
 PARTS = ("borne", "owed", "refunded", "due")
 
 
@@ -89,15 +90,30 @@ def is_refund_chased(bank, contract):
             any(task["code"] == "refund" and task.get("suit") == suit for task in bank.tasks()))
 
 
-def fee_in_debt(bank, contract):
+def fee_in_debt(bank, contract, name="诉讼费"):
     return sum(float(part["amount"]) for part in bank.page(contract)["owed"]["parts"]
-               if part["name"] == "诉讼费")
+               if part["name"] == name)
+
+
+def draft(bank, contract):
+    """Returns the route of a new application, for which an earlier one is dropped."""
+    for old in bank.officer.must_send(f"suits/{bank.suit(contract)}/motions")["motions"]:
+        if any(act["key"] == "drop" for act in old["acts"]):
+            motions.act(bank.officer, old, "drop", reason="重新起草")
+    return motions.motion_api_path(motions.draft(bank.officer, bank.suit(contract), "enforcement"))
+
+
+def text_of(bank, motion, paper=1):
+    pdf = bank.officer.must_send(f"{motion}/papers/{paper}")
+    return "".join(pdf_text(pdf).split()).replace(",", "")
 
 
 def application(bank, contract):
-    motion = motions.draft(bank.officer, bank.suit(contract), "enforcement")
-    paper = bank.officer.must_send(f"{motions.motion_api_path(motion)}/papers/1")
-    return "".join(pdf_text(paper).split()).replace(",", "")
+    return text_of(bank, draft(bank, contract))
+
+
+def is_outdated(bank, motion):
+    return "outdated" in bank.officer.must_send(motion)
 
 
 def sue(bank):
@@ -236,6 +252,79 @@ def check_stated_win(bank):
           parts(bank, STATED))
 
 
+def check_outlays(bank):
+    """The court still owes 3,395, which no outlay and no return of one may touch."""
+    enter(bank, STATED, "effective", FINAL)
+    judged = float(bank.owed(STATED))
+    for kind, amount in (("评估费", "8000"), ("拍卖辅助费", "500")):
+        enter(bank, STATED, "fee_paid", "2026-12-14", fee_kind=kind, sum=amount)
+    shown = parts(bank, STATED), fee_in_debt(bank, STATED, OUTLAYS), float(bank.owed(STATED))
+    check("the debtor owes the enforcement's outlays beside the judged sums",
+          shown == ((0, 8760, 0, 3395), 8500, judged + 8500), shown)
+    motion = draft(bank, STATED)
+    text = text_of(bank, motion) + text_of(bank, motion, 2)
+    check("the application and its sheet claim them",
+          all(words in text for words in (
+              "负担申请人在执行中垫付的评估费、拍卖辅助费8500.00元（不计利息）",
+              "负担诉讼费260.00元", f"合计{judged + 8500:.2f}元", "不计利息8000.00元")), text)
+    said = send(bank, STATED, "refunded", LATER, sum="3000")[1]
+    check("a refund that may be of either is asked about",
+          "退还的费用" in said.get("detail", ""), said)
+    enter(bank, STATED, "refunded", LATER, sum="8000", refund_of=OUTLAYS)
+    bank.officer.must_send(f"suits/{bank.suit(STATED)}/judged", {
+        "act": "receipt", "on": str(LATER), "amount": "500", "payer": BORROWER,
+        "way": "对方直接付的费用"})
+    shown = parts(bank, STATED), fee_in_debt(bank, STATED), float(bank.owed(STATED))
+    check("their return settles only themselves",
+          shown == ((0, 760, 8000, 3395), 260, judged) and refunds(bank, STATED), shown)
+    motion = draft(bank, STATED)
+    enter(bank, STATED, "refunded", "2026-12-14", sum="3395")
+    check("a refund of what the application reserves outdates it", is_outdated(bank, motion))
+
+
+def check_ledger(bank):
+    def sheet(day):
+        bank.carry_out(CASES, [case(n, day, 诉讼费="2780", 申请执行日="") for n in (31, 32)]
+                       + [case(33, day, 诉讼费="2780")])
+
+    def state(contract):
+        return parts(bank, contract), bank.owed(contract)
+
+    sheet(OCTOBER)
+    listed = bank.officer.must_send("fees/accounts")["accounts"]
+    check("a balance's fee is owed, and counts as paid",
+          [(row["paid"], row["owed"]) for row in listed if row["suit"]["contract_no"] == "AJ-31"]
+          == [("2780.00", "2780.00")], listed)
+    status, said = send(bank, "AJ-31", "refunded", TODAY, sum="278000")
+    check("a refund above the known fees needs a reason",
+          status != 200 and "2,780.00" in said["detail"], said)
+    motion = draft(bank, "AJ-31")
+    enter(bank, "AJ-32", "fee_paid", "2025-08-10", fee_kind="一审受理费", sum="5560")
+    check("what was paid beyond it may be due", len(refunds(bank, "AJ-32")) == 1)
+    for contract in ("AJ-31", "AJ-32"):
+        enter(bank, contract, "refunded", TODAY, sum="2780", rest="已退清")
+    enter(bank, "AJ-33", "fee_paid", TODAY, fee_kind="其他费用", sum="8000")
+    expected = [((0, 0, 2780, 0), "128000.00"), ((0, 2780, 2780, 0), "130780.00"),
+                ((0, 10780, 0, 0), "138780.00")]
+    states = [state(f"AJ-{n}") for n in (31, 32, 33)]
+    check("a refund takes that first and then lowers the debt, and an outlay raises it",
+          states == expected, states)
+    check("the draft is outdated", is_outdated(bank, motion))
+    check("no court is pressed for an outlay",
+          not refunds(bank, "AJ-33") and is_refund_chased(bank, "AJ-33") == (False, False))
+    sheet(NOVEMBER)
+    states = [state(f"AJ-{n}") for n in (31, 32, 33)]
+    check("a sheet that repeats the fee changes none of that", states == expected, states)
+    motion = draft(bank, "AJ-31")
+    text = text_of(bank, motion) + text_of(bank, motion, 2)
+    check("and the application lacks the refunded fee",
+          "负担诉讼费" not in text and "合计128000.00元" in text
+          and "130780.00元，扣除其中已退还的诉讼费2780.00元" in text, text)
+    enter(bank, "AJ-33", "refunded", LATER, sum="8000")
+    check("an outlay's return is known by its sum",
+          state("AJ-33") == ((0, 2780, 8000, 0), "130780.00"), state("AJ-33"))
+
+
 def check_imported_case(bank):
     bank.carry_out(CASES, [case_row(21, 余额基准日=OCTOBER, 本金="100000", 利息="3000", 年利率="0",
                                     起诉金额="103000")])
@@ -255,7 +344,7 @@ def main():
         bank.go_to(LATER)
         for step in (check_maximum, check_silent_paper, check_move, check_refund_beyond_due,
                      check_withdrawal, check_omitted_fee, check_remand, check_stated_win,
-                     check_imported_case):
+                     check_imported_case, check_ledger, check_outlays):
             step(bank)
     check.finish()
 

@@ -29,8 +29,9 @@ enum debt_step_kind {
     DEBT_STEP_ACCRUED_LATE_PENALTY,
     DEBT_STEP_PAYMENT,
     DEBT_STEP_FEE_CHANGE, /* if its amount is negative, it has a split like a payment */
-    DEBT_STEP_RESTART     /* its amount and split are what a confirmed balance adds, or if negative,
-                             removes */
+    DEBT_STEP_OUTLAY_CHANGE,
+    DEBT_STEP_RESTART /* its amount and split are what a confirmed balance adds, or if negative,
+                         removes */
 };
 struct debt_calculation_step {
     enum debt_step_kind          kind;
@@ -62,6 +63,11 @@ void debt_steps_fini(struct debt_calculation_steps *s); /* Frees the steps. Use 
 struct debt_calculation_step debt_step_deduct_payment(struct judgment_debt              *debt,
                                                       enum claim_payment_allocation_rule allocation,
                                                       const struct dated_sum            *payment);
+
+/* Takes a refund off the enforcement's outlays alone, as far as they go. The step's amount is
+ * negative or 0. */
+struct debt_calculation_step debt_step_return_outlays(struct judgment_debt *debt,
+                                                      struct dated_sum      refund);
 
 /* Adds the interest period `term` to the current calculation step, split wherever the floating rate
  * changes. Does nothing if s is NULL. */

@@ -20,7 +20,7 @@ struct debt_calculation_state {
     struct judgment_debt_terms restarted_terms;
     const struct debt_restart *restart;
     struct interest_stage      restarted_stages[2];
-    size_t                     fee_changes_done;
+    size_t                     fee_changes_done, outlay_changes_done;
     /* The accounts rest while a balance has its own rate or base. */
     struct contract_accounts  *accounts;
     bool                       follows_contract;
@@ -38,13 +38,13 @@ static int64_t sum_of_balances(const int64_t balances[OWED_BALANCES])
  * LAW 法释〔2014〕8号#4: delay interest is paid last. */
 static const enum judgment_debt_component payment_orders[][OWED_BALANCES] = {
     [ALLOCATION_561] = {OWED_COURT_FEE, OWED_COSTS, OWED_INTEREST, OWED_PENALTY, OWED_DAMAGES,
-                        OWED_PRINCIPAL, OWED_LATE_PENALTY, OWED_DELAY_INTEREST},
+                        OWED_PRINCIPAL, OWED_LATE_PENALTY, OWED_DELAY_INTEREST, OWED_OUTLAYS},
     [ALLOCATION_PRINCIPAL_FIRST] = {OWED_PRINCIPAL, OWED_COURT_FEE, OWED_COSTS, OWED_INTEREST,
                                     OWED_PENALTY, OWED_DAMAGES, OWED_LATE_PENALTY,
-                                    OWED_DELAY_INTEREST},
+                                    OWED_DELAY_INTEREST, OWED_OUTLAYS},
     [ALLOCATION_PRINCIPAL_FIRST_90] = {OWED_COURT_FEE, OWED_COSTS, OWED_PRINCIPAL, OWED_INTEREST,
                                        OWED_PENALTY, OWED_DAMAGES, OWED_LATE_PENALTY,
-                                       OWED_DELAY_INTEREST}};
+                                       OWED_DELAY_INTEREST, OWED_OUTLAYS}};
 
 /* Applies an amount to the balances in order, and returns what is left of it. */
 static int64_t deduct_from_balances(int64_t                            balances[OWED_BALANCES],
@@ -287,6 +287,16 @@ struct debt_calculation_step debt_step_deduct_payment(struct judgment_debt      
     return step_of_payment(&before, debt, payment);
 }
 
+struct debt_calculation_step debt_step_return_outlays(struct judgment_debt *debt,
+                                                      struct dated_sum      refund)
+{
+    int64_t      *open = &debt->balances[OWED_OUTLAYS];
+    const int64_t taken = refund.amount < *open ? refund.amount : *open;
+    *open -= taken;
+    if (taken > 0) deduct_money(debt, ALLOCATION_561, (struct dated_sum){refund.day, 0});
+    return (struct debt_calculation_step){DEBT_STEP_OUTLAY_CHANGE, -taken, .day = refund.day};
+}
+
 static void divide_money(struct debt_calculation_state *w, struct dated_sum money,
                          const struct payment_target *target)
 {
@@ -299,24 +309,30 @@ static void accrue_and_deduct_payment(struct debt_calculation_state *w,
                                       const struct dated_sum        *payment,
                                       const struct payment_target   *target)
 {
-    if (payment->amount == 0) return; /* It must not round the interest. */
-    accrue_interest_until_day(w, payment->day);
+    const bool       is_for_costs = target != NULL && target->is_for_costs;
+    struct dated_sum rest = *payment;
+    /* A payment that leaves the judged sums alone must not round their interest. */
+    if (rest.amount > (is_for_costs ? w->debt.balances[OWED_OUTLAYS] : 0))
+        accrue_interest_until_day(w, payment->day);
     const struct judgment_debt before = w->debt;
-    divide_money(w, *payment, target);
+    if (is_for_costs) rest.amount += debt_step_return_outlays(&w->debt, rest).amount;
+    if (rest.amount > 0) divide_money(w, rest, target);
     debt_steps_append(w->steps, step_of_payment(&before, &w->debt, payment));
-    w->paid += payment->amount;
+    w->paid += rest.amount;
 }
 
 /* Money that the debtors have paid in excess covers a fee that joins their debt later. */
-static void raise_fee(struct debt_calculation_state *w, struct dated_sum change)
+static void raise_fee(struct debt_calculation_state *w, enum judgment_debt_component component,
+                      struct dated_sum change)
 {
+    const enum debt_step_kind kind =
+        component == OWED_OUTLAYS ? DEBT_STEP_OUTLAY_CHANGE : DEBT_STEP_FEE_CHANGE;
     const int64_t covered = change.amount < w->debt.overpaid ? change.amount : w->debt.overpaid;
     w->debt.overpaid -= covered;
-    w->debt.balances[OWED_COURT_FEE] += change.amount - covered;
+    w->debt.balances[component] += change.amount - covered;
     if (covered < change.amount) w->debt.paid_on = OWED_NEVER;
-    debt_steps_append(w->steps,
-                      (struct debt_calculation_step){DEBT_STEP_FEE_CHANGE, change.amount - covered,
-                                                     .day = change.day});
+    debt_steps_append(
+        w->steps, (struct debt_calculation_step){kind, change.amount - covered, .day = change.day});
 }
 
 static void lower_fee(struct debt_calculation_state *w, struct dated_sum refund)
@@ -335,13 +351,35 @@ static void lower_fee(struct debt_calculation_state *w, struct dated_sum refund)
     w->paid += refund.amount;
 }
 
+/* If the debtors have already paid the outlay, their money now counts for the rest. */
+static void lower_outlays(struct debt_calculation_state *w, struct dated_sum refund)
+{
+    const struct debt_calculation_step step = debt_step_return_outlays(&w->debt, refund);
+    debt_steps_append(w->steps, step);
+    refund.amount += step.amount;
+    if (refund.amount > 0) lower_fee(w, refund);
+}
+
+/* Returns the day of a list's next change, or OWED_NEVER. */
+static int32_t day_of_next_change(struct dated_sums changes, size_t done)
+{
+    return done < changes.n ? changes.all[done].day : OWED_NEVER;
+}
+
 static void change_fee_until_day(struct debt_calculation_state *w, int32_t day)
 {
-    const struct dated_sums changes = w->terms->fee_changes;
-    while (w->fee_changes_done < changes.n && changes.all[w->fee_changes_done].day <= day) {
-        const struct dated_sum change = changes.all[w->fee_changes_done++];
-        if (change.amount >= 0) raise_fee(w, change);
-        else lower_fee(w, (struct dated_sum){change.day, -change.amount});
+    const struct dated_sums fee = w->terms->fee_changes, outlays = w->terms->outlay_changes;
+    for (;;) {
+        const int32_t of_fee = day_of_next_change(fee, w->fee_changes_done);
+        const int32_t of_outlays = day_of_next_change(outlays, w->outlay_changes_done);
+        const bool    is_fee = of_fee < of_outlays;
+        const int32_t next = is_fee ? of_fee : of_outlays;
+        if (next > day || next == OWED_NEVER) return;
+        const struct dated_sum change =
+            is_fee ? fee.all[w->fee_changes_done++] : outlays.all[w->outlay_changes_done++];
+        if (change.amount >= 0) raise_fee(w, is_fee ? OWED_COURT_FEE : OWED_OUTLAYS, change);
+        else if (is_fee) lower_fee(w, (struct dated_sum){change.day, -change.amount});
+        else lower_outlays(w, (struct dated_sum){change.day, -change.amount});
     }
 }
 
@@ -447,10 +485,11 @@ static enum gz_err open_contract(struct debt_calculation_state *w, size_t paymen
 {
     const struct judgment_debt_terms *t = w->terms;
     const int64_t                     awarded = sum_of_balances(w->debt.balances);
-    TRY(contract_accounts_open(
-        w->accounts, t->contract,
-        (struct contract_horizon){day, end_of_ordinary_interest(t),
-                                  payments_n + t->restarts.n + t->fee_changes.n}));
+    TRY(contract_accounts_open(w->accounts, t->contract,
+                               (struct contract_horizon){day, end_of_ordinary_interest(t),
+                                                         payments_n + t->restarts.n +
+                                                             t->fee_changes.n +
+                                                             t->outlay_changes.n}));
     w->follows_contract = true;
     contract_accounts_read(w->accounts, w->debt.balances);
     (void)record_debt_calculation_step(w, DEBT_STEP_WHOLE_MONTH,
@@ -477,7 +516,8 @@ static void sum_up_debt(struct debt_calculation_state *w, const struct judgment_
     debt->total = sum_of_balances(debt->balances);
     debt->overdue = amount_overdue_on_day(w, day);
     if (day <= w->all_due_on)
-        debt->overdue += debt->balances[OWED_LATE_PENALTY] + debt->balances[OWED_DELAY_INTEREST];
+        debt->overdue += debt->balances[OWED_LATE_PENALTY] + debt->balances[OWED_DELAY_INTEREST] +
+                         debt->balances[OWED_OUTLAYS];
     if (debt->overdue > debt->total) debt->overdue = debt->total;
     debt->lacks_late_penalty_figures =
         t->late.lacks_figures &&
@@ -548,7 +588,7 @@ enum gz_err judgment_debt_calculate(const struct judgment_debt_terms *terms,
     t.late = (struct late_payment_penalty){0};
     if (has_late_penalty(&terms->late) && deadline < day)
         TRY(count_debt_after_payments(&t, payments, deadline, NULL, &on_deadline));
-    if (on_deadline.total > 0) t.late = terms->late;
+    if (on_deadline.total > on_deadline.balances[OWED_OUTLAYS]) t.late = terms->late;
     TRY(count_debt_after_payments(&t, payments, day, steps, out));
     if (out->lacks_late_penalty_figures) out->paid_on = OWED_NEVER;
     return GZ_OK;

@@ -10,6 +10,8 @@
  * - A settlement's own penalty is owed once a payment deadline has been missed.
  * - No interest runs from the day on which the debtor's bankruptcy is accepted.
  * - A payment follows the contract's order, and pays a late penalty and delay interest last.
+ * - The enforcement's outlays stand beside all that, and bear no interest. They get what is paid
+ *   expressly for costs, and otherwise only what the judged sums leave.
  * - The interest that this module counts is rounded half up at each payment and on the query day.
  */
 #pragma once
@@ -31,6 +33,7 @@ enum judgment_debt_component {
     OWED_PRINCIPAL,
     OWED_LATE_PENALTY, /* a settlement's penalty for late payment */
     OWED_DELAY_INTEREST,
+    OWED_OUTLAYS, /* what the bank has advanced in the enforcement */
     OWED_BALANCES
 };
 
@@ -92,6 +95,7 @@ struct judgment_debt_terms {
     /* Sorted by day. A positive sum joins the court fee. A negative one lowers the debt, the fee
      * first. Each acts before its day's payments. */
     struct dated_sums           fee_changes;
+    struct dated_sums           outlay_changes; /* the same for OWED_OUTLAYS */
     /* Interest is counted as if this were the query day, but later payments count. 0: none. */
     int32_t                     stopped_on;
 };

@@ -7,6 +7,7 @@ struct payment_target {
     const char *note; /* the number of the note; NULL or "": all notes */
     int64_t     principal, interest, penalty, compound; /* the split, as far as it is stated */
     bool is_outside_limit; /* It is from the payer's security, and not under his guarantee. */
+    bool is_for_costs;     /* The payer has named the bank's costs. */
 };
 static inline int64_t payment_target_stated(const struct payment_target *t)
 {

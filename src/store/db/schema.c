@@ -639,6 +639,7 @@ static const char *const bank_steps[] = {
     schema_import_parts, schema_sheet_presences, schema_ledger_customers,
     schema_memo_reminders, schema_histories_before_70, schema_branches_of_cases,
     schema_edited_customers, schema_written_balances, schema_stored_format,
+    schema_histories_before_75,
 };
 
 /* The migration steps of the courts' database: a bank's record tables, plus those for filings. */

@@ -62,6 +62,7 @@ extern const char schema_demand_answers[], schema_upgrade_mark[], schema_news_ma
 extern const char schema_exports[], schema_case_numbers[];
 extern const char schema_waivers[], schema_case_imports[], schema_suit_versions[];
 extern const char schema_import_parts[], schema_sheet_presences[], schema_histories_before_70[];
+extern const char schema_histories_before_75[];
 extern const char schema_written_balances[], schema_robots[];
 extern const char schema_customer_phone[], schema_kept_files[], schema_ledger_customers[];
 extern const char schema_edited_customers[];

@@ -53,3 +53,5 @@ const char schema_histories_before_70[] =
     "-- outdates tally_start\n"
     "-- outdates upgrade_mark\n"
     "-- outdates news_mark\n" KEEP_HISTORIES("history_before_70");
+
+const char schema_histories_before_75[] = KEEP_HISTORIES("history_before_75");

@@ -50,7 +50,7 @@ enum gz_err cached_history_get_before_upgrade(struct db *db, int64_t loan_id, ui
     // clang-format off
     static const char sql[] =
         "SELECT (SELECT count(*) FROM record r WHERE r.matter_id IN " MATTERS_OF("h.loan_id")
-        " AND +r.id <= h.seen_record), h.sealed FROM history_before_70 h WHERE h.loan_id = ?";
+        " AND +r.id <= h.seen_record), h.sealed FROM history_before_75 h WHERE h.loan_id = ?";
     // clang-format on
     DB_FIRST_ROW(q, db, sql, loan_id);
     *seen_seq = column_u64(&q, 0);

@@ -29,8 +29,8 @@ static inline void run_upgrade_step(struct judged_desk *d)
 {
     struct db *db = litigation_of(d).db;
     assert_ok(db_begin(db));
-    assert_ok(DB_RUN(db, "DELETE FROM history_before_70"));
-    assert_ok(DB_RUN(db, strstr(schema_histories_before_70, "INSERT")));
+    assert_ok(DB_RUN(db, "DELETE FROM history_before_75"));
+    assert_ok(DB_RUN(db, strstr(schema_histories_before_75, "INSERT")));
     assert_ok(db_commit(db));
     read_debt(d);
 }

@@ -128,6 +128,8 @@ static const char *form_field_hint(const char *event, const struct manual_form_f
         return "法院在线通知的受理费，无需填写种类和金额。";
     if (strcmp(field->definition->key, RESULT_REASON_KEY) == 0)
         return "通常留空。系统提示与文书不符时再填写。";
+    if (strcmp(field->definition->key, REFUND_SUBJECT_KEY) == 0)
+        return "本行在执行中垫付过评估费等费用的，请选择。";
     if (strcmp(field->definition->key, "rest") == 0)
         return "未选择时，少于预计金额的继续列入待退费。";
     if (strcmp(field->definition->key, "value") == 0) return NULL;

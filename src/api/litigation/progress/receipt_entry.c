@@ -56,12 +56,14 @@ static json_t *list_sued_notes(const struct receipt_entry_context *c)
     return numbers;
 }
 
-/* Under a decision, every payment goes to the fees that it awards. */
+/* Under a decision, every payment goes to the fees that it awards. Only the enforcement's outlays
+ * stand apart. */
 static bool takes_repaid_fee(const struct receipt_entry_context *c)
 {
     const struct loan_history *h = c->loan->history;
     const struct fee_account *fees = &loan_history_suit_by_reference(h, c->reference)->fees.account;
-    return !suit_has_known_decision(h, c->reference) && (fees->borne > 0 || fees->is_due_unknown);
+    if (suit_has_known_decision(h, c->reference)) return fees->advanced > fees->returned;
+    return fees->borne > 0 || fees->is_due_unknown;
 }
 
 static void define_form(struct form *form, const struct receipt_entry_context *c)
@@ -79,7 +81,9 @@ static void define_form(struct form *form, const struct receipt_entry_context *c
     ASK(form, "payer", "付款方", TYPED_CHOICE, .options = payers);
     if (takes_repaid_fee(c))
         ASK(form, "way", "款项类型", TYPED_CHOICE, .is_optional = true, .choices = ways,
-            .hint = "未选择时视为还款。被告补偿本行诉讼费用的，不减少欠款。");
+            .hint = suit_has_known_decision(c->loan->history, c->reference)
+                        ? "未选择时视为还款。被告支付本行在执行中垫付的费用的，先抵该费用。"
+                        : "未选择时视为还款。被告补偿本行诉讼费用的，不减少欠款。");
     if (json_array_size(notes) > 1)
         ASK(form, "note_no", "借据编号", TYPED_CHOICE,
             .is_optional = c->takes_transfers || takes_repaid_fee(c), .options = notes,

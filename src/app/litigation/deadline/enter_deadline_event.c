@@ -373,7 +373,7 @@ static enum gz_err check_event(struct deadline_action_request *x, enum loan_even
     struct loan_event               event = manual_entry_to_event(x->entry, &others->pool);
     TRY(pool_check_for_failed_allocation(&others->pool));
     TRY(entered_event_validate(history, &event, x->deadlines->today, x->why));
-    TRY(entered_fee_keep_rest_due(x, old, &event));
+    TRY(entered_fee_complete_refund(x, old, &event));
     TRY(entered_service_check(history, x->entry, &event, x->why));
     event = entered_service_add_period(history, x->entry, event);
     TRY(entered_appeal_paper_check(x, old, &event));

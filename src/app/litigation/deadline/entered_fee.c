@@ -13,6 +13,13 @@
 #include "litigation/court_fee.h"
 #include "litigation/judged/delivered_paper.h"
 
+static const struct suit_in_history *suit_of_event(const struct deadline_action_request *x,
+                                                   const struct loan_event              *event)
+{
+    return loan_history_suit_by_reference(x->deadlines->history,
+                                          loan_event_text_as_c_string(event->suit));
+}
+
 static enum gz_err check_fee_overpayment_entry(const struct deadline_action_request *x,
                                                const struct manual_entry            *old,
                                                const struct loan_event              *event,
@@ -231,7 +238,7 @@ bool entered_fee_has_sum(const json_t *entry, enum loan_event_kind kind)
 {
     const struct entered_fee_sum sum = manual_entry_fee_sum(entry);
     /* A notice may name its kind, although staff do not know its sum. */
-    return sum.fen != 0 || sum.overpaid != 0 || sum.is_part ||
+    return sum.fen != 0 || sum.overpaid != 0 || sum.is_part || sum.subject == REFUNDS_OUTLAY ||
            (sum.kind != FEE_KIND_UNSTATED && kind != EVENT_FEE_DUE);
 }
 
@@ -239,8 +246,7 @@ enum gz_err entered_fee_check(const struct deadline_action_request *x,
                               const struct manual_entry *old, const struct loan_event *event)
 {
     const struct entered_fee_sum  sum = manual_entry_fee_sum(x->entry);
-    const struct suit_in_history *suit = loan_history_suit_by_reference(
-        x->deadlines->history, loan_event_text_as_c_string(event->suit));
+    const struct suit_in_history *suit = suit_of_event(x, event);
     if (sum.overpaid != 0)
         return sum.fen == 0 && sum.kind == FEE_KIND_UNSTATED
                    ? check_fee_overpayment_entry(x, old, event, money_of_fen(sum.overpaid))
@@ -253,44 +259,102 @@ enum gz_err entered_fee_check(const struct deadline_action_request *x,
     return event->kind == EVENT_FEE_DUE ? GZ_OK : check_money_is_new(x, old, event, sum);
 }
 
-enum gz_err entered_fee_keep_rest_due(const struct deadline_action_request *x,
-                                      const struct manual_entry            *old,
-                                      const struct loan_event              *event)
+/* The account already has the entry that is being corrected, so its open sums say nothing then. */
+static enum refund_subject find_subject(const struct fee_account *a, const struct manual_entry *old,
+                                        int64_t refunded)
 {
-    if (event->kind != EVENT_REFUNDED || json_object_get(x->entry, "rest") != NULL) return GZ_OK;
-    const char               *suit = loan_event_text_as_c_string(event->suit);
-    const struct deadline    *row = deadline_rows_find(&x->deadlines->rows, LAST_DAY_REFUND, suit);
-    const struct fee_account *a =
-        &loan_history_suit_by_reference(x->deadlines->history, suit)->fees.account;
+    const int64_t outlays = a->advanced - (old == NULL ? a->returned : 0);
+    if (outlays == 0) return REFUNDS_COURT_FEE;
+    if (old != NULL) return old->sum.subject;
+    if (refunded == outlays) return refunded == a->due ? REFUNDS_UNSTATED : REFUNDS_OUTLAY;
+    const bool is_expected = a->due > 0 && (refunded == 0 || refunded == a->due);
+    return is_expected ? REFUNDS_COURT_FEE : REFUNDS_UNSTATED;
+}
+
+enum gz_err entered_fee_complete_refund(const struct deadline_action_request *x,
+                                        const struct manual_entry            *old,
+                                        const struct loan_event              *event)
+{
+    if (event->kind != EVENT_REFUNDED) return GZ_OK;
+    const struct suit_in_history *suit = suit_of_event(x, event);
+    const struct fee_account     *a = &suit->fees.account;
+    struct entered_fee_sum        sum = manual_entry_fee_sum(x->entry);
+    if (sum.subject == REFUNDS_UNSTATED) sum.subject = find_subject(a, old, sum.fen);
+    if (sum.subject == REFUNDS_UNSTATED)
+        return refuse(x->why, GZ_CONFLICT,
+                      "“" REFUND_SUBJECT_LABEL "”未选择：本案有" REFUND_OF_OUTLAY
+                      "，请按凭证选择退还的是哪一种");
+    const bool is_outlay = sum.subject == REFUNDS_OUTLAY;
+    if (is_outlay && a->advanced == 0)
+        return refuse(x->why, GZ_CONFLICT,
+                      "本案没有" REFUND_OF_OUTLAY "：请先以“已缴纳诉讼费”登记该笔费用");
+    TRY(json_put(x->entry, REFUND_SUBJECT_KEY,
+                 json_string(is_outlay ? REFUND_OF_OUTLAY : REFUND_OF_COURT_FEE)));
+    const struct deadline *row =
+        deadline_rows_find(&x->deadlines->rows, LAST_DAY_REFUND, suit->reference);
     const int64_t due = row != NULL && row->is_early_refund ? a->due_early : a->due;
-    const int64_t refunded = manual_entry_fee_sum(x->entry).fen;
-    if (refunded == 0 || refunded >= due + (old == NULL ? 0 : old->sum.fen)) return GZ_OK;
+    if (is_outlay || sum.says_if_part || sum.fen == 0 ||
+        sum.fen >= due + (old == NULL ? 0 : old->sum.fen))
+        return GZ_OK;
     return json_put(x->entry, "rest", json_string(FEE_REFUND_IN_PART));
 }
 
 /* --- sums that need a second look ------------------------------------------------------------- */
 
-/* One loan's claim says nothing of the fee for a case with several. */
+/* A sum above `fen` is doubted, unless that is negative. `name` says what it is. */
+struct sum_limit {
+    int64_t     fen;
+    const char *name;
+};
+static constexpr int64_t NO_LIMIT = -1;
+
+static struct sum_limit limit_of_refund(const struct fee_account *a, const struct manual_entry *old,
+                                        enum refund_subject subject)
+{
+    const bool    is_outlay = subject == REFUNDS_OUTLAY;
+    const int64_t known = is_outlay ? a->advanced : a->court_fees;
+    int64_t       refunded = is_outlay ? a->returned : a->refunded - a->returned;
+    if (old != NULL && (old->sum.subject == subject || old->sum.subject == REFUNDS_UNSTATED))
+        refunded -= old->sum.fen < refunded ? old->sum.fen : refunded;
+    return (struct sum_limit){known == 0         ? NO_LIMIT
+                              : known > refunded ? known - refunded
+                                                 : 0,
+                              is_outlay ? "本案已垫付而未退还的" : "本案已缴而未退还的诉讼费"};
+}
+
+/* The list of refunds takes a small excess over a notice, but a large one is likely a slip. One
+ * loan's claim says nothing of the fee for a case with several. */
+static struct sum_limit limit_of_fee(const struct suit_in_history *suit, enum loan_event_kind event,
+                                     struct entered_fee_sum sum)
+{
+    int64_t asked = 0;
+    POOL_EACH(fee, suit->fee_noticed.notices)
+        if (event == EVENT_FEE_PAID && fee->kind == sum.kind && noticed_fee_is_open(fee))
+            asked += fee->rest;
+    if (asked > 0)
+        return (struct sum_limit){sum.fen > 2 * asked ? asked : NO_LIMIT, "通知的待缴金额"};
+    const int64_t claimed = case_identity_is_shared(suit) ? 0 : noticed_fees_claim_of_suit(suit);
+    const int64_t maximum = fee_account_lawful_maximum(sum.kind, claimed);
+    return (struct sum_limit){maximum == 0 ? NO_LIMIT : maximum, "的法定上限"};
+}
+
 enum gz_err entered_fee_ask_about_sum(const struct deadline_action_request *x,
                                       const struct manual_entry            *old,
                                       const struct loan_event              *event)
 {
     const struct entered_fee_sum  sum = manual_entry_fee_sum(x->entry);
-    const struct suit_in_history *suit = loan_history_suit_by_reference(
-        x->deadlines->history, loan_event_text_as_c_string(event->suit));
-    const int64_t claimed = case_identity_is_shared(suit) ? 0 : noticed_fees_claim_of_suit(suit);
-    const int64_t maximum = fee_account_lawful_maximum(sum.kind, claimed);
-    const bool    was_asked =
-        (old != NULL && old->sum.kind == sum.kind && old->sum.fen == sum.fen) ||
-        (event->kind == EVENT_FEE_PAID && noticed_fees_have_open(&suit->fee_noticed, sum.kind));
-    if (maximum == 0 || sum.fen <= maximum + FEE_ROUNDING_FEN || was_asked ||
-        json_object_get(x->entry, FEE_REASON_KEY) != NULL)
-        return GZ_OK;
-    TRY(buf_add_all(x->why, "“金额（元）”超过", fee_kind_label(sum.kind), "的法定上限 "));
-    TRY(money_add_grouped(money_of_fen(maximum), x->why));
-    return refuse(x->why, GZ_CONFLICT,
-                  " 元：请核对种类和金额；确属无误的，请经办人在本案登记，并填写“" FEE_REASON_LABEL
-                  "”");
+    const struct suit_in_history *suit = suit_of_event(x, event);
+    const bool was_asked = old != NULL && old->sum.kind == sum.kind && old->sum.fen == sum.fen;
+    if (sum.fen == 0 || was_asked || sum.has_reason) return GZ_OK;
+    const struct sum_limit limit = event->kind == EVENT_REFUNDED
+                                       ? limit_of_refund(&suit->fees.account, old, sum.subject)
+                                       : limit_of_fee(suit, event->kind, sum);
+    if (limit.fen == NO_LIMIT || sum.fen <= limit.fen + FEE_ROUNDING_FEN) return GZ_OK;
+    TRY(buf_add_all(x->why, "“金额（元）”超过", fee_kind_label(sum.kind), limit.name, " "));
+    TRY(money_add_grouped(money_of_fen(limit.fen), x->why));
+    return refuse_all(x->why, GZ_CONFLICT,
+                      " 元：请核对种类和金额；确属无误的，请经办人在本案登记，并填写“",
+                      event->kind == EVENT_FEE_DUE ? FEE_REASON_LABEL : SUM_REASON_LABEL, "”");
 }
 
 enum gz_err entered_fee_check_move(const struct deadline_action_request *x,

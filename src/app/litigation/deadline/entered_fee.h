@@ -12,11 +12,13 @@ bool        entered_fee_has_sum(const json_t *entry, enum loan_event_kind kind);
 /* Checks such an entry. `old` is the entry that it corrects, or NULL. A refusal has x->why. */
 enum gz_err entered_fee_check(const struct deadline_action_request *x,
                               const struct manual_entry *old, const struct loan_event *event);
-/* The rest of a refund that is smaller than expected stays due, unless the entry says otherwise. */
-enum gz_err entered_fee_keep_rest_due(const struct deadline_action_request *x,
-                                      const struct manual_entry            *old,
-                                      const struct loan_event              *event);
-/* Refuses a fee above its lawful maximum, unless the entry gives a reason. */
+/* Adds to a refund's entry what it leaves open: of which fee it is, and that the rest of a short
+ * one stays due. GZ_CONFLICT: only staff can tell the first. */
+enum gz_err entered_fee_complete_refund(const struct deadline_action_request *x,
+                                        const struct manual_entry            *old,
+                                        const struct loan_event              *event);
+/* Refuses a fee above its lawful maximum or far above its notice, and a refund above all that is
+ * known to have been paid, unless the entry gives a reason. */
 enum gz_err entered_fee_ask_about_sum(const struct deadline_action_request *x,
                                       const struct manual_entry            *old,
                                       const struct loan_event              *event);

@@ -69,9 +69,8 @@ static enum gz_err ask_about_notices(const void *ctx, const struct suit_in_histo
 enum gz_err repeated_fee_ask(const struct deadline_action_request *x,
                              const struct manual_entry *old, const struct loan_event *event)
 {
-    if (event->kind != EVENT_FEE_DUE || json_object_get(x->entry, FEE_REASON_KEY) != NULL)
-        return GZ_OK;
     const struct entered_fee_sum sum = manual_entry_fee_sum(x->entry);
+    if (event->kind != EVENT_FEE_DUE || sum.has_reason) return GZ_OK;
     /* This correction adds no row to the list. */
     if (old != NULL && old->sum.kind == sum.kind && (old->sum.fen != 0) == (sum.fen != 0) &&
         bytes_equal_c_string(event->suit, old->suit))

@@ -42,6 +42,10 @@ void balance_entry_define_form(struct form *form, const struct decided_suit_cont
             ASK(form, NULL, c->key, c->label, TYPED_MONEY, .is_optional = i > 0,
                 .may_be_zero = true);
     }
+    if (s->debt->suit->fees.account.advanced > 0)
+        ASK(form, NULL, confirmed_balance_components[OWED_OUTLAYS].key,
+            confirmed_balance_components[OWED_OUTLAYS].label, TYPED_MONEY, .may_be_zero = true,
+            .hint = "该日尚未收回的评估费等，不计利息。已收回或不再主张的填 0。");
     if (s->debt->suit->judged.terms.instalments_n > 0)
         ASK(form, NULL, "credited", "抵作分期款的金额", TYPED_MONEY, .may_be_zero = true,
             .hint = "如抵销的金额，视为基准日付款。不含回款和此前各日已核定的；各期照付的填 0。");

@@ -210,6 +210,25 @@ static enum gz_err write_costs_request(const struct judgment_debt_summary *d, st
                     : append_prefixed_yuan(costs > 0 ? "，负担诉讼费" : "负担诉讼费", fee, out);
 }
 
+/* No paper has awarded these, so they are asked for apart. LAW 确定财产处置参考价规定#33 */
+static enum gz_err write_outlays_request(const struct judgment_debt_summary *d, struct buf *out)
+{
+    const int64_t  outlays = d->calculated.sums.balances[OWED_OUTLAYS];
+    const unsigned kinds = d->suit->fees.account.advanced_kinds;
+    const char    *lead = "";
+    if (outlays == 0) return GZ_OK;
+    TRY(append_debtor_names(d, out));
+    TRY(buf_add_str(out, "负担申请人在执行中垫付的"));
+    for (enum fee_kind kind = 0; kind < FEE_KINDS_N; kind++) {
+        if ((kinds >> kind & 1) == 0 || kind == FEE_KIND_OTHER) continue;
+        TRY(buf_add_all(out, lead, fee_kind_label(kind)));
+        lead = "、";
+    }
+    const bool has_other = (kinds >> FEE_KIND_OTHER & 1) != 0;
+    TRY(append_prefixed_yuan(lead[0] == 0 ? "费用" : has_other ? "等费用" : "", outlays, out));
+    return buf_add_str(out, "（不计利息）");
+}
+
 /* Appends the request to pay the additional statutory interest for late performance.
  * LAW 民事诉讼法#264 */
 static enum gz_err write_delay_interest_request(const struct judgment_debt_summary *d,
@@ -376,10 +395,12 @@ static enum gz_err write_priority_request(const struct judgment_debt_summary *d,
 static enum gz_err write_overdue_instalments_request(const struct judgment_debt_summary *d,
                                                      struct buf                         *out)
 {
+    const int64_t overdue = d->owed.overdue - d->calculated.sums.balances[OWED_OUTLAYS];
+    if (overdue <= 0) return GZ_OK;
     TRY(append_debtor_names(d, out));
-    TRY(append_prefixed_yuan("支付已经到期未付的分期款项", d->owed.overdue, out));
+    TRY(append_prefixed_yuan("支付已经到期未付的分期款项", overdue, out));
     const int64_t added = d->calculated.sums.balances[OWED_LATE_PENALTY] + d->owed.delay_interest;
-    if (added == 0 || added > d->owed.overdue) return GZ_OK;
+    if (added == 0 || added > overdue) return GZ_OK;
     TRY(append_prefixed_yuan("（含迟延履行的利息、违约金", added, out));
     return buf_add_str(out, "，此后继续计算至履行完毕之日）");
 }
@@ -411,17 +432,13 @@ static enum gz_err write_request_sentences(const struct judgment_debt_summary *d
 
 enum gz_err enforcement_requests_write_sentences(struct judgment_debt_summary *d)
 {
-    static const order_writer sentences[] = {write_principal_request,
-                                             write_interest_request,
-                                             write_damages_request,
-                                             write_late_penalty_request,
-                                             write_costs_request,
-                                             write_delay_interest_request,
-                                             write_instalments_due_sentence,
-                                             write_guarantor_requests,
-                                             write_other_relief_with_items,
-                                             write_priority_request,
-                                             NULL};
+    static const order_writer sentences[] = {
+        write_principal_request,  write_interest_request,
+        write_damages_request,    write_late_penalty_request,
+        write_costs_request,      write_delay_interest_request,
+        write_outlays_request,    write_instalments_due_sentence,
+        write_guarantor_requests, write_other_relief_with_items,
+        write_priority_request,   NULL};
     return write_request_sentences(d, sentences, &d->orders);
 }
 
@@ -429,8 +446,8 @@ enum gz_err enforcement_requests_for_overdue_instalments(const struct judgment_d
                                                          json_t                            **out)
 {
     static const order_writer sentences[] = {
-        write_overdue_instalments_request, write_guarantor_requests, write_other_relief_with_items,
-        write_priority_request, NULL};
+        write_overdue_instalments_request, write_outlays_request,  write_guarantor_requests,
+        write_other_relief_with_items,     write_priority_request, NULL};
     return write_request_sentences(d, sentences, out);
 }
 

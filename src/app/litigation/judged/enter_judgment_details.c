@@ -5,6 +5,7 @@
 
 #include "app/litigation/deadline/property_pick.h"
 #include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/entry_parser.h"
 #include "app/litigation/history/course/operative_part_from_court.h"
 #include "app/litigation/history/course/paper_doubts.h"
@@ -372,7 +373,10 @@ enum gz_err enter_repaid_fee(struct judgment_entry_request *x, struct date on, i
 {
     DEFER(json_unref) json_t *entry = JSON_OBJECT_OF(
         PUT("day", on), PUT("amount", money_of_fen(amount_fen)), PUT("way", COSTS_FROM_PAYER),
-        PUT("party.name", payer), PUT("voucher_no", voucher_no), PUT("effect_asked", "有"));
+        PUT("party.name", payer), PUT("voucher_no", voucher_no), PUT("effect_asked", "有"),
+        /* A case's other loans have not advanced the money. */
+        PUT_IF(shared_case_of_suit(x->suit.history, x->suit.reference) != NULL, "reason",
+               MONEY_FOR_LOAN));
     if (entry == NULL) return GZ_MEMORY;
     return store_judgment_record(
         x, entry,

@@ -300,7 +300,7 @@ static enum gz_err set_debt_from_operative_part(const struct loan_history    *hi
         .principal = s->balances[OWED_PRINCIPAL],
         .interest = s->balances[OWED_INTEREST] + s->balances[OWED_PENALTY],
         .damages = s->balances[OWED_DAMAGES] + s->balances[OWED_LATE_PENALTY],
-        .costs = s->balances[OWED_COSTS] + s->balances[OWED_COURT_FEE],
+        .costs = s->balances[OWED_COSTS] + s->balances[OWED_COURT_FEE] + s->balances[OWED_OUTLAYS],
         .delay_interest = s->balances[OWED_DELAY_INTEREST],
         .total = s->total,
         .daily_increase = s->daily_increase,

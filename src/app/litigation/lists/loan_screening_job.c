@@ -82,7 +82,7 @@ static enum gz_err find_changes_since_last_screening(struct db                  
     /* Holidays can move any loan's due days, but the LPR changes only judged debts. */
     const struct reference_data *added = reference_data_now();
     /* Raise this if a release stops or changes stored debts, so that the lists follow at once. */
-    const uint64_t               debt_rules_version = 8;
+    const uint64_t               debt_rules_version = 9;
     *to = (struct screening_queue_progress){
         .default_rules_hash = hashes.loan_terms + added->calendar_version,
         .settings_hash = hashes.all_settings + added->version + debt_rules_version +

@@ -81,6 +81,9 @@ enum gz_err record_court_fee_payment_or_refund(const struct litigation_context  
         event_shapes[entry->is_refund ? EVENT_REFUNDED : EVENT_FEE_PAID].name, "suit", entry->suit,
         "on", json_of_date(entry->on), "reason", FEE_VOUCHER_FRONT, entry->voucher_no);
     if (event == NULL) return GZ_MEMORY;
+    /* The list of refunds has no outlays. */
+    if (entry->is_refund)
+        TRY(json_put(event, REFUND_SUBJECT_KEY, json_string(REFUND_OF_COURT_FEE)));
     static const char *const stated[] = {"fee_kind", "sum", "rest"};
     for (size_t i = 0; i < COUNT_OF(stated); i++) {
         json_t *value = json_object_get(entry->stated, stated[i]);

@@ -91,7 +91,10 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
         const struct dated_sum paid = {one->day, one->amount};
         POOL_APPEND(&to->pool, s->other_fees, &paid);
     }
-    POOL_EACH(one, from->fee_entered.refunds) POOL_APPEND(&to->pool, s->refunds, one);
+    POOL_EACH(one, from->fee_entered.refunds) {
+        const struct dated_sum refund = {one->day, one->amount};
+        POOL_APPEND(&to->pool, s->refunds, &refund);
+    }
     POOL_EACH(one, from->judged.adjustments) POOL_APPEND(&to->pool, s->adjustments, one);
     take_ledger_cash_out_of_falls(from->totals.ledger.rises, s->adjustments);
     POOL_EACH(one, from->totals.ledger.rises)

@@ -161,7 +161,7 @@ static void a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked(void *
     read_debt(&d);
     assert_int_equal(count_remarks(&d), 0);
     struct suit_in_history *suit = d.history->suits.all;
-    const struct dated_sum  unpriced = {days_since_1970_or_zero((struct date){2025, 6, 20}), 0};
+    const struct fee_refund unpriced = {.day = days_since_1970_or_zero((struct date){2025, 6, 20})};
     suit->fee_credited = suit->fee;
     POOL_APPEND(&d.history->pool, suit->fee_entered.refunds, &unpriced);
     suit_fees_settle(d.history, suit);

@@ -1,6 +1,7 @@
 /* A stopped sum, and the two ways in which a person ends the stop. */
 #include "app/litigation/judged/balance_entry.h"
 
+#include "app/evidence/enter_record_by_hand.h"
 #include "app/litigation/history/cache/loan_history_json.h"
 #include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/history/debt/loan_debt.h"
@@ -386,6 +387,93 @@ static void an_early_publication_is_one_task_with_or_without_a_part(void **state
     assert_true(has_task(&d, CHECK_SUM_STOPPED));
 }
 
+/* --- refunds and outlays ---------------------------------------------------------------------- */
+
+#define WITH_FEE "'principal':'50000','fee':'2460','runs':'不再计息','delay':'不计'"
+
+/* Stores an entry about fees without any check, as an earlier release may have. */
+static void store_fee_entry(struct judged_desk *d, const char *event, const char *on,
+                            const char *more)
+{
+    char text[256];
+    (void)snprintf(text, sizeof text,
+                   "{'event':'%s','title':'费用','suit':'S','occurred_at':'2025-%s',%s}", event, on,
+                   more);
+    DEFER(json_unref) json_t       *fields = json_of_quoted(text);
+    DEFER(buf_fini) struct buf      why = {0};
+    const struct litigation_context l = litigation_of(d);
+    assert_ok(enter_loan_record_by_hand(
+        &(struct manual_record_context){l.bank, l.db, &d->officer, .now = clock_now()},
+        &(struct manual_loan_record){d->sued.suit.matter_id, ENTERED_KIND, .fields = fields},
+        d->record, &why));
+}
+
+static struct judged_desk open_refunded_balance(void **state)
+{
+    struct judged_desk d = open_desk(state, "2025-07-11", DOCKET(IN_FORCE));
+    confirm_balance(&d, "{'on':'2025-06-23','reason':'见裁定'," WITH_FEE "}");
+    assert_int_equal(owed_today(&d), 5246000);
+    store_fee_entry(&d, "refunded", "07-01", "'fee_sum':'2460.00'");
+    return d;
+}
+
+static void an_old_refund_stops_a_balance_until_somebody_says_what_it_was(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_refunded_balance(state);
+    char                                       correction[256];
+    (void)snprintf(correction, sizeof correction,
+                   "'fee_sum':'2460.00','fee_refund_of':'受理费、保全费等','about':'%s'", d.record);
+    upgrade_from_release_without_stops(&d, NULL);
+    assert_int_equal(cause_of_stop(&d), STOP_REFUND_UNCONFIRMED);
+    assert_int_equal(d.debt.owed.total, 5000000);
+    assert_true(has_task(&d, CHECK_UPGRADE_STOP) && !has_task(&d, CHECK_SUM_STOPPED));
+    agree_no_change(&d);
+    assert_int_equal(owed_today(&d), 5246000);
+    store_fee_entry(&d, "refunded", "07-01", correction);
+    assert_int_equal(owed_today(&d), 5000000);
+}
+
+static void an_old_refund_or_outlay_leaves_a_paid_balance_paid(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_refunded_balance(state);
+    store_fee_entry(&d, "fee_paid", "07-02", "'fee_kind':'评估费','fee_sum':'8000.00'");
+    PAY(&d, "07-05", "52460");
+    assert_int_equal(owed_today(&d), STOPPED);
+    upgrade_from_release_without_stops(&d, "2025-07-05");
+    assert_int_equal(owed_today(&d), 0);
+    assert_true(d.debt.is_paid && d.debt.owed.overpaid == 0);
+}
+
+static void an_outlay_stands_beside_the_judged_sums(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_awarded(state);
+    PAY(&d, "07-01", "30000");
+    const int64_t judged = owed_today(&d);
+    store_fee_entry(&d, "fee_paid", "06-20", "'fee_kind':'评估费','fee_sum':'8000.00'");
+    assert_int_equal(owed_today(&d), judged + 800000);
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2025-07-03','amount':'3000','way':'" COSTS_FROM_PAYER "'}");
+    assert_int_equal(owed_today(&d), judged + 500000);
+    store_fee_entry(&d, "refunded", "07-04",
+                    "'fee_sum':'1000.00','fee_refund_of':'执行中垫付的费用'");
+    assert_int_equal(owed_today(&d), judged + 400000);
+    assert_int_equal(d.debt.calculated.sums.balances[OWED_OUTLAYS], 400000);
+    confirm_balance(&d, BALANCE("07-11", HALF ",'outlays':'2500'"));
+    assert_int_equal(owed_today(&d), 5250000);
+}
+
+static void a_case_is_paid_only_with_its_outlays(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_awarded(state);
+    store_fee_entry(&d, "fee_paid", "06-20", "'fee_kind':'评估费','fee_sum':'8000.00'");
+    PAY(&d, "06-23", "115346.32");
+    assert_int_equal(owed_today(&d), 500000);
+    assert_int_equal(d.debt.owed.daily_increase, 0);
+    store_fee_entry(&d, "refunded", "07-04", "'fee_sum':'8000.00'");
+    assert_int_equal(owed_today(&d), 0);
+    assert_int_equal(d.debt.owed.overpaid, 300000);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -400,6 +488,10 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_differing_paper_stops_only_an_unpaid_debt),
         INSTALLED_TEST(a_waiver_stops_the_sum_until_a_balance_has_it),
         INSTALLED_TEST(a_waiver_stops_nothing_once_reversed_or_after_the_last_payment),
+        INSTALLED_TEST(an_old_refund_stops_a_balance_until_somebody_says_what_it_was),
+        INSTALLED_TEST(an_old_refund_or_outlay_leaves_a_paid_balance_paid),
+        INSTALLED_TEST(an_outlay_stands_beside_the_judged_sums),
+        INSTALLED_TEST(a_case_is_paid_only_with_its_outlays),
         INSTALLED_TEST(a_typed_number_proves_no_difference),
         INSTALLED_TEST(a_transfer_may_be_typed_twice),
         INSTALLED_TEST(what_would_stop_a_claim_stops_a_judged_sum),

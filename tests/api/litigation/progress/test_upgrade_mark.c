@@ -131,7 +131,7 @@ static void a_damaged_copy_leaves_the_case_to_todays_rules(void **state)
     struct db *db = litigation_of(&d).db;
     run_upgrade_step(&d);
     assert_ok(db_begin(db));
-    assert_ok(DB_RUN(db, "UPDATE history_before_70 SET sealed = x'00'"));
+    assert_ok(DB_RUN(db, "UPDATE history_before_75 SET sealed = x'00'"));
     assert_ok(db_commit(db));
     assert_false(is_as_before(&d));
 }

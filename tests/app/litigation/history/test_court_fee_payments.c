@@ -256,6 +256,27 @@ static void each_kind_has_its_own_last_day(void **state)
     assert_fees(&d, "pay 18 8000; 52000 0");
 }
 
+static void what_exceeds_a_notice_is_to_be_refunded_and_a_slip_is_questioned(void **state)
+{
+    struct desk d = desk_with_notice(state, FREEZE("2134"));
+    assert_refused(&d, "fee_paid", "2026-03-10", FREEZE("21340"), "待缴金额 2,134.00");
+    desk_enter(&d, "fee_paid", "2026-03-10", FREEZE("21340") ",'fee_reason':'确已多付'");
+    assert_fees(&d, "done 0 0; 0 1920600");
+}
+
+static void refunds_above_the_known_fees_need_a_reason(void **state)
+{
+    struct desk d = desk_open(state, "2026-03-20");
+    desk_enter(&d, "filed", "2026-03-02", "");
+    desk_enter(&d, "refunded", "2026-03-03", ",'sum':'1000'");
+    desk_enter(&d, "fee_paid", "2026-03-02", ACCEPTANCE("5000"));
+    assert_refused(&d, "refunded", "2026-03-10", ",'sum':'40000'", "诉讼费 4,000.00");
+    desk_enter(&d, "refunded", "2026-03-10", ",'sum':'4000'");
+    assert_refused(&d, "refunded", "2026-03-11", ",'sum':'4001'", "确认无误的理由");
+    assert_refused(&d, "refunded", "2026-03-11", ",'sum':'40','refund_of':'outlay'", "本案没有");
+    desk_enter(&d, "refunded", "2026-03-11", ",'sum':'4001','fee_reason':'保全费未登记'");
+}
+
 static void a_fee_for_a_freeze_does_not_pay_a_notice_without_a_sum(void **state)
 {
     struct desk d = desk_with_notice(state, "");
@@ -336,6 +357,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_second_payment_is_entered_with_its_sum),
         INSTALLED_TEST(only_the_whole_sum_ends_the_task),
         INSTALLED_TEST(each_kind_has_its_own_last_day),
+        INSTALLED_TEST(what_exceeds_a_notice_is_to_be_refunded_and_a_slip_is_questioned),
+        INSTALLED_TEST(refunds_above_the_known_fees_need_a_reason),
         INSTALLED_TEST(a_fee_for_a_freeze_does_not_pay_a_notice_without_a_sum),
         INSTALLED_TEST(a_corrected_notice_is_held_against_the_payment),
         INSTALLED_TEST(a_correction_completes_a_notice_without_a_question),

@@ -9,6 +9,7 @@
 #include "document/imported_record.h"
 #include "host/json_type_conversions.h"
 #include "litigation/judged/appeal_paper.h"
+#include "litigation/judged/delivered_paper.h"
 #include "store/litigation/rights_waiver_request.h"
 
 #define ON_DECISIONS                                                                               \
@@ -97,11 +98,19 @@ void manual_entries_fini(struct manual_entries *list)
 
 struct entered_fee_sum manual_entry_fee_sum(const json_t *fields)
 {
+    const char *rest = json_member_str(fields, "rest");
+    const char *subject = json_member_str(fields, REFUND_SUBJECT_KEY);
     return (struct entered_fee_sum){money_fen(json_member_money(fields, "sum")),
                                     money_fen(json_member_money(fields, "extra")),
                                     fee_kind_named(json_member_str(fields, "fee_kind")),
-                                    json_member_is(fields, "rest", FEE_REFUND_IN_PART),
-                                    json_member_str(fields, "payment_code")};
+                                    strcmp(rest, FEE_REFUND_IN_PART) == 0,
+                                    json_member_str(fields, "payment_code"),
+                                    .subject = subject[0] == 0 ? REFUNDS_UNSTATED
+                                               : strcmp(subject, REFUND_OF_OUTLAY) == 0
+                                                   ? REFUNDS_OUTLAY
+                                                   : REFUNDS_COURT_FEE,
+                                    .says_if_part = rest[0] != 0,
+                                    .has_reason = json_member_str(fields, FEE_REASON_KEY)[0] != 0};
 }
 
 /* Decodes the record of a manual entry. If the record only revokes, confirms or sends back another

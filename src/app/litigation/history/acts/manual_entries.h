@@ -26,10 +26,12 @@ enum manual_entry_state {
 
 /* What staff have stated about the amount of a notice, payment or refund. Its text is borrowed. */
 struct entered_fee_sum {
-    int64_t       fen, overpaid; /* 0: not stated */
-    enum fee_kind kind;
-    bool          is_part; /* more of the refund is to come */
-    const char   *payment_code;
+    int64_t             fen, overpaid; /* 0: not stated */
+    enum fee_kind       kind;
+    bool                is_part; /* more of the refund is to come */
+    const char         *payment_code;
+    enum refund_subject subject;
+    bool says_if_part, has_reason; /* The second is the answer to a doubt about the entry. */
 };
 /* One event that staff have entered manually. An absent text is "". */
 struct manual_entry {

@@ -109,7 +109,12 @@ enum {
 extern const struct manual_entry_form property_forms[PROPERTY_FORMS];
 bool manual_entry_form_is_about_property(const struct manual_entry_form *form);
 
-#define FEE_REFUND_IN_PART "尚有余款待退"
+#define FEE_REFUND_IN_PART   "尚有余款待退"
+#define REFUND_SUBJECT_KEY   "refund_of"
+#define REFUND_SUBJECT_LABEL "退还的费用"
+#define REFUND_OF_COURT_FEE  "受理费、保全费等"
+#define REFUND_OF_OUTLAY     "执行中垫付的费用"
+#define SUM_REASON_LABEL     "确认无误的理由"
 
 /* The stored reason of a stay during which delay interest runs on. */
 #define STAY_FOR_OTHER_REASON "其他原因"

@@ -19,7 +19,7 @@ static const char *const entry_texts[] = {
     "event", "title", "suit", "paper", "instance", "rate", "compound_rate", "rate_text", "day",
     "amount", "way", "voucher_no", "party.name", "lead", "about", "reason", "seized_on",
     "operative", "credited", "runs", "papers_seen", "statement", "paper_reason", "source",
-    "source_thing", "one_limit"};
+    "source_thing", "one_limit", "outlays"};
 // clang-format on
 static const char *const entry_lists[] = {"liable",     "accrues", "bases",    "periods",
                                           "priorities", "check",   "deducted", "placements"};

@@ -209,7 +209,13 @@ static const struct json_field_to_member_mapping payment_members[] = {
 static const struct json_field_to_member_mapping fee_members[] = {OWN(fee_payment, kind, SMALL),
                                                                   OWN(fee_payment, day, SMALL),
                                                                   OWN(fee_payment, amount, NUMBER),
+                                                                  OWN(fee_payment, excess, NUMBER),
                                                                   {0}};
+static const struct json_field_to_member_mapping refund_members[] = {
+    OWN(fee_refund, day, SMALL),
+    OWN(fee_refund, amount, NUMBER),
+    OWN(fee_refund, subject, SMALL),
+    {0}};
 static const struct json_field_to_member_mapping notice_members[] = {
     OWN(noticed_fee, kind, SMALL),      OWN(noticed_fee, on, DATE),
     OWN(noticed_fee, until, DATE),      OWN(noticed_fee, asked, NUMBER),
@@ -322,7 +328,7 @@ static json_t *encode_suit(const struct suit_in_history *s)
     ENCODE_LIST(&s->fee_entered, overpayments, payment_members, json, failed);
     ENCODE_LIST(&s->fee_entered, other_fees, fee_members, json, failed);
     ENCODE_LIST(&s->fee_entered, moves, payment_members, json, failed);
-    ENCODE_LIST(&s->fee_entered, refunds, payment_members, json, failed);
+    ENCODE_LIST(&s->fee_entered, refunds, refund_members, json, failed);
     ENCODE_LIST(&s->fee_noticed, notices, notice_members, json, failed);
     ENCODE_LIST(&s->judged.ledger, bookings_out, payment_members, json, failed);
     ENCODE_LIST(&s->judged.ledger, waivers, payment_members, json, failed);
@@ -487,7 +493,7 @@ static void decode_cached_suit(const json_t *cached, struct loan_history *h,
     DECODE_LIST(h, &suit->fee_entered, overpayments, payment_members, cached);
     DECODE_LIST(h, &suit->fee_entered, other_fees, fee_members, cached);
     DECODE_LIST(h, &suit->fee_entered, moves, payment_members, cached);
-    DECODE_LIST(h, &suit->fee_entered, refunds, payment_members, cached);
+    DECODE_LIST(h, &suit->fee_entered, refunds, refund_members, cached);
     DECODE_LIST(h, &suit->fee_noticed, notices, notice_members, cached);
     DECODE_LIST(h, &suit->judged.ledger, bookings_out, payment_members, cached);
     DECODE_LIST(h, &suit->judged.ledger, waivers, payment_members, cached);
@@ -620,7 +626,7 @@ static void copy_outline_of_suit(const struct suit_in_history *from, struct memo
     COPY_LIST(from, to, receipts, receipt_members, pool);
     COPY_LIST(from, to, fee_entered.payments, payment_members, pool);
     COPY_LIST(from, to, fee_entered.other_fees, fee_members, pool);
-    COPY_LIST(from, to, fee_entered.refunds, payment_members, pool);
+    COPY_LIST(from, to, fee_entered.refunds, refund_members, pool);
     COPY_LIST(from, to, fee_noticed.notices, notice_members, pool);
     COPY_LIST(from, to, totals.book_falls, payment_members, pool);
     COPY_LIST(from, to, totals.ledger.rises, payment_members, pool);

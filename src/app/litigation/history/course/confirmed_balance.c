@@ -13,7 +13,8 @@ const struct balance_component confirmed_balance_components[OWED_BALANCES] = {
     [OWED_DAMAGES] = {"damages", "违约金"},
     [OWED_PRINCIPAL] = {"principal", "本金"},
     [OWED_LATE_PENALTY] = {"late_sum", "逾期违约金"},
-    [OWED_DELAY_INTEREST] = {"delay_interest", "加倍部分债务利息"}};
+    [OWED_DELAY_INTEREST] = {"delay_interest", "加倍部分债务利息"},
+    [OWED_OUTLAYS] = {"outlays", "执行中垫付的费用"}};
 const char *const confirmed_balance_interest_labels[] = {"按判项", "按另定的利率", "不再计息",
                                                          NULL};
 const char *const confirmed_balance_delay_labels[] = {"不计", "照计", NULL};

@@ -18,7 +18,7 @@ static struct judged_balance read_balance(const struct suit_in_history   *suit,
                                           const struct confirmed_balance *b)
 {
     const int64_t *sums = b->restart.balances;
-    const int64_t  costs = sums[OWED_COURT_FEE] + sums[OWED_COSTS];
+    const int64_t  costs = sums[OWED_COURT_FEE] + sums[OWED_COSTS] + sums[OWED_OUTLAYS];
     return (struct judged_balance){
         .source = b,
         .day = b->restart.day,

@@ -60,7 +60,8 @@ static struct debt_components split_debt_into_components(const struct judgment_d
          {"违约金", s->balances[OWED_DAMAGES] + s->balances[OWED_LATE_PENALTY]},
          {DELAY_INTEREST_PART, s->balances[OWED_DELAY_INTEREST]},
          {"实现债权的费用", s->balances[OWED_COSTS]},
-         {"诉讼费", s->balances[OWED_COURT_FEE]}}};
+         {"诉讼费", s->balances[OWED_COURT_FEE]},
+         {"执行中垫付的费用", s->balances[OWED_OUTLAYS]}}};
 }
 
 enum gz_err debt_append_breakdown_text(const struct loan_debt *d, struct buf *out)

@@ -23,7 +23,7 @@ json_t     *debt_stop_json(const struct loan_debt *d);
 /* Appends the sentences that give a provisional debt's cause, and its sum with its day. */
 enum gz_err debt_append_stop_text(const struct loan_debt *d, struct buf *out);
 
-enum { DEBT_PARTS = 6 };
+enum { DEBT_PARTS = 7 };
 struct debt_components {
     struct debt_component {
         const char *name;

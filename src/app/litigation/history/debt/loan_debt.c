@@ -267,7 +267,7 @@ static void apply_principal_liability_cap(const struct operative_part *part, str
         for (size_t pot = 0; pot < OWED_BALANCES; pot++) {
             if (pot == OWED_PRINCIPAL)
                 s->balances[pot] = lesser_of(s->balances[pot], d->liability_cap_left);
-            else if (pot > OWED_COSTS)
+            else if (pot > OWED_COSTS && pot != OWED_OUTLAYS)
                 s->balances[pot] =
                     (int64_t)divide_round_half_up((exact)s->balances[pot] * own, whole);
             s->total += s->balances[pot];
@@ -367,6 +367,10 @@ static enum gz_err calculate_debt_after_enforcement(const struct loan_history   
     d->sums.overdue = d->sums.daily_increase = 0;
     d->is_estimate = then.is_estimate;
     if (part != NULL) {
+        POOL_EACH(one, suit->judged.terms.outlay_changes)
+            if (one->amount < 0 && one->day > last && one->day <= date_to_days(day))
+                debt_steps_append(steps, debt_step_return_outlays(
+                                             &d->sums, (struct dated_sum){one->day, -one->amount}));
         POOL_EACH(paid, suit->judged.recoveries)
             if (paid->day > last && paid->day <= date_to_days(day))
                 debt_steps_append(

@@ -6,6 +6,7 @@
 #include "app/litigation/history/course/court_fee_payments.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/state/debt_stop.h"
 #include "base/wiped_buf.h"
 #include "litigation/deadline/deadline_calculation.h"
 #include "litigation/deadline/deadline_rule.h"
@@ -59,28 +60,61 @@ static void add_acts_of_events(struct fee_search *s)
     POOL_EACH(e, s->h->events) {
         const int32_t day = loan_event_days_since_1970(e);
         if (closes_refund(e, s->suit->reference)) add_sum(s, &s->facts.closings, day, 0);
+        if (e->kind == EVENT_ENFORCEMENT && bytes_equal_c_string(e->suit, s->suit->reference) &&
+            (s->facts.enforced_on == 0 || day < s->facts.enforced_on))
+            s->facts.enforced_on = day;
         if (e->kind == EVENT_APPEAL_WITHDRAWN && bytes_equal_c_string(e->party, EVENT_BANK) &&
             bytes_equal_c_string(e->suit, s->suit->reference) && day > s->facts.appeal_withdrawn_on)
             s->facts.appeal_withdrawn_on = day;
     }
 }
 
-/* Money for the fees pays those of a balance, if that has any. */
 static void add_repaid_fees(struct fee_search *s)
 {
-    struct dated_sums repaid = {0};
-    POOL_EACH(e, s->suit->entries) {
+    POOL_EACH(e, s->suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_MONEY_RECEIVED) &&
             strcmp(e->payment_channel, COSTS_FROM_PAYER) == 0)
-            add_sum(s, &repaid, days_since_1970_or_zero(e->on), e->amount);
-        if (judgment_entry_is_in_force(e, ENTRY_IS_BALANCE) &&
-            confirmed_balance_of_entry(s->suit, e).restart.balances[OWED_COURT_FEE] > 0)
-            return;
-    }
+            add_sum(s, &s->facts.repaid, days_since_1970_or_zero(e->on), e->amount);
     POOL_EACH(m, s->suit->receipts)
         if (s->suit->entries.n == 0 && strcmp(m->way, COSTS_FROM_PAYER) == 0)
-            add_sum(s, &repaid, days_since_1970_or_zero(m->on), payment_breakdown_total(m->parts));
-    s->facts.repaid = repaid;
+            add_sum(s, &s->facts.repaid, days_since_1970_or_zero(m->on),
+                    payment_breakdown_total(m->parts));
+}
+
+struct debt_stop suit_fees_stop_for_refund(int32_t day, struct iso_date_text *source)
+{
+    *source = iso_date_text_of(date_of_days(day));
+    return (struct debt_stop){STOP_REFUND_UNCONFIRMED, date_of_days(day), source->text,
+                              "退还的是余额中的诉讼费的，请在“案件动态”中更正“收到退费”，"
+                              "填写金额和退还的费用；不是的，请复核人确认不影响欠款。"};
+}
+
+static void add_refunds(struct fee_search *s)
+{
+    POOL_EACH(one, s->suit->fee_entered.refunds) {
+        struct fee_refund      refund = *one;
+        struct iso_date_text   source;
+        const struct debt_stop stop = suit_fees_stop_for_refund(one->day, &source);
+        const bool             is_open = one->subject == REFUNDS_UNSTATED || one->amount == 0;
+        if (is_open && debt_stop_is_harmless(s->suit, &stop)) refund.subject = REFUNDS_OTHER_FEE;
+        POOL_APPEND(s->pool, s->facts.refunds, &refund);
+    }
+}
+
+static void add_balances(struct fee_search *s)
+{
+    POOL_EACH(judged, s->suit->judged.balances) {
+        if (!balance_verdict_counts(judged)) continue;
+        const struct confirmed_balance *b = judged->source;
+        const int64_t                  *sums = b->restart.balances;
+        const struct fee_balance one = {.day = b->restart.day,
+                                        .fee = sums[OWED_COURT_FEE],
+                                        .costs = sums[OWED_COSTS],
+                                        .outlays = sums[OWED_OUTLAYS],
+                                        .is_from_sheet = confirmed_balance_is_from_sheet(b->entry),
+                                        .is_zero = b->total == 0};
+        POOL_APPEND(s->pool, s->facts.balances, &one);
+    }
 }
 
 static struct fee_search gather_payments(const struct loan_history    *h,
@@ -96,11 +130,12 @@ static struct fee_search gather_payments(const struct loan_history    *h,
                                      paid.is_paid && paid.toward_fee == 0 && !is_all_overpaid,
                                  .others = suit->fee_entered.other_fees,
                                  .remanded_on = days_since_1970_or_zero(suit->course.remanded_on),
-                                 .refunds = suit->fee_entered.refunds,
                                  .moves = suit->fee_entered.moves};
     add_overpayments(&s);
     add_acts_of_events(&s);
-    if (!suit_has_known_decision(h, suit->reference)) add_repaid_fees(&s);
+    add_refunds(&s);
+    add_repaid_fees(&s);
+    add_balances(&s);
     return s;
 }
 
@@ -152,6 +187,7 @@ static struct fee_decision read_decision(const struct fee_search *s, struct date
         .to_bank = operative_part_fee_to_plaintiff(p),
         .outlays_to_bank = p->outlays_to_plaintiff,
         .banks_share = p->own_fee,
+        .costs = p->sums.costs,
         .is_settlement = p->document_kind == DECIDED_BY_SETTLEMENT,
         .is_lost = awarded_sums_total(p->sums) + p->sums.fee == 0,
         .is_summary_procedure = loan_event_has_choice_value(accepted, PROCEDURE_TYPE_SUMMARY) ||
@@ -171,10 +207,13 @@ static enum court_fee_refund_cause find_stage(struct fee_search *s)
     s->facts.is_halved =
         (part != NULL ? part->document_kind : j.document_kind) == DECIDED_BY_SETTLEMENT;
     if (has_orders) s->facts.decision = read_decision(s, j.orders_on);
+    else if (j.is_decided)
+        s->facts.decision = (struct fee_decision){days_since_1970_or_zero(j.orders_on),
+                                                  .is_settlement = s->facts.is_halved};
     s->facts.stage = has_orders           ? FEES_DECIDED
                      : !j.is_decided      ? FEES_PENDING
                      : s->facts.is_halved ? FEES_ESTIMATED
-                                          : FEES_UNREAD;
+                                          : FEES_BY_BALANCE;
     return s->facts.is_halved ? REFUND_SETTLEMENT : REFUND_JUDGMENT;
 }
 
@@ -206,7 +245,7 @@ static bool has_any_fee(const struct fee_search *s)
 
 struct suit_fees suit_fees_calculate(const struct loan_history    *h,
                                      const struct suit_in_history *suit, struct memory_pool *pool,
-                                     struct dated_sums *changes)
+                                     struct fee_debt_changes *changes)
 {
     struct fee_search s = gather_payments(h, suit, pool);
     struct suit_fees  fees = {.cause = find_stage(&s)};
@@ -225,7 +264,7 @@ enum gz_err suit_fees_if_withdrawn(const struct loan_history *h, const struct su
     DEFER(pool_fini) struct memory_pool pool = {0};
     struct fee_search                   s = gather_payments(h, suit, &pool);
     (void)estimate_end(&s, &(struct loan_event){.kind = EVENT_WITHDRAWN});
-    *out = fee_account_settle(&s.facts, &pool, &(struct dated_sums){0});
+    *out = fee_account_settle(&s.facts, &pool, &(struct fee_debt_changes){0});
     return pool_check_for_failed_allocation(&pool);
 }
 

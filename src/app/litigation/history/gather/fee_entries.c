@@ -98,7 +98,8 @@ bool fee_payment_apply_to_notices(struct loan_history *h, struct entered_fee_sum
     const struct dated_sum payment = {days_since_1970_or_zero(on), paid.fen};
     const int64_t          excess = noticed_fees_pay(noticed, paid.kind, paid.fen);
     if (paid.kind != FEE_KIND_FIRST_INSTANCE) {
-        const struct fee_payment other = {paid.kind, payment.day, paid.fen};
+        const struct fee_payment other = {paid.kind, payment.day, paid.fen,
+                                          fee_account_is_outlay(paid.kind) ? 0 : excess};
         POOL_APPEND(&h->pool, suit->fee_entered.other_fees, &other);
         return false;
     }

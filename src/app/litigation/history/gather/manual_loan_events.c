@@ -84,14 +84,14 @@ static bool is_court_fee_entry(const struct manual_entry *e)
     return e->kind == EVENT_FEE_DUE || e->kind == EVENT_FEE_PAID || e->sum.is_part;
 }
 
-/* Returns true if the refund is complete, and so ends its deadline. */
+/* Returns true if the court's refund of its fees is complete, and so ends its deadline. */
 static bool apply_refund_entry(const struct manual_entry *e, struct loan_history *history)
 {
     struct suit_in_history *suit = loan_history_get_or_add_suit(history, e->suit);
-    const struct dated_sum  refund = {days_since_1970_or_zero(e->on), e->sum.fen};
+    const struct fee_refund refund = {days_since_1970_or_zero(e->on), e->sum.fen, e->sum.subject};
     if (suit == NULL) return false;
     POOL_APPEND(&history->pool, suit->fee_entered.refunds, &refund);
-    return !e->sum.is_part;
+    return !e->sum.is_part && e->sum.subject != REFUNDS_OUTLAY;
 }
 
 /* A move leaves the rest of the refund due, so it ends no deadline. */
@@ -144,7 +144,8 @@ static bool apply_fee_entry(const struct manual_entry *e, const struct loan_even
     if (e->sum.kind == FEE_KIND_FIRST_INSTANCE)
         charged = (struct optional_amount){true, money_of_fen(fee->amount + e->sum.fen)};
     if (e->sum.kind > FEE_KIND_FIRST_INSTANCE) {
-        const struct fee_payment other = {e->sum.kind, days_since_1970_or_zero(e->on), e->sum.fen};
+        const struct fee_payment other = {e->sum.kind, days_since_1970_or_zero(e->on),
+                                          .amount = e->sum.fen};
         POOL_APPEND(&history->pool, fee->other_fees, &other);
         /* Accounting enters a voucher for the very notice that its sheet lists. */
         const bool is_from_sheet = voucher[0] != 0 && !e->court_fee_charged.is_known;

@@ -1,5 +1,7 @@
 #include "app/litigation/history/settle/judgments.h"
 
+#include <string.h>
+
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/course/suit_decision.h"
@@ -185,9 +187,16 @@ static void follow_corrected_keys(const struct loan_history *history, struct ope
 
 void suit_fees_settle(struct loan_history *h, struct suit_in_history *suit)
 {
-    struct dated_sums changes = {0};
+    struct fee_debt_changes     changes = {0};
+    struct judgment_debt_terms *terms = &suit->judged.terms;
     suit->fees = suit_fees_calculate(h, suit, &h->pool, &changes);
-    suit->judged.terms.fee_changes = changes;
+    terms->fee_changes = changes.fee;
+    terms->outlay_changes = changes.outlays;
+    /* Each balance that counts has a restart. */
+    for (size_t i = 0; i < changes.balances.n && i < terms->restarts.n; i++) {
+        terms->restarts.all[i].balances[OWED_COURT_FEE] = changes.balances.all[i].fee;
+        terms->restarts.all[i].balances[OWED_OUTLAYS] = changes.balances.all[i].outlays;
+    }
 }
 
 void suit_fees_settle_undecided(struct loan_history *h)
@@ -217,8 +226,8 @@ static void set_current_operative_part(struct loan_history *history, struct suit
         .ledger = judged->ledger,
         .is_upholding_contradicted = judged->is_upholding_contradicted};
     judged_contract_apply(&judged->contract, suit->part, &judged->terms);
-    suit_fees_settle(history, suit);
     confirmed_balance_apply_all(history, suit);
+    suit_fees_settle(history, suit);
 }
 
 void judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
@@ -227,10 +236,12 @@ void judgment_add_recovery(struct loan_history *history, const struct received_p
     const char            *key = loan_history_find_party_key(history, bytes_str(m->payer));
     const struct bytes     payer = bytes_str(key == NULL ? "" : key);
     const struct dated_sum paid = {judgment_day_of_recovery(m, judged), m->amount};
+    struct payment_target  target = m->target;
     if (paid.day == 0) return;
+    target.is_for_costs = strcmp(m->channel, COSTS_FROM_PAYER) == 0;
     POOL_APPEND(&history->pool, judged->recoveries, &paid);
     POOL_APPEND(&history->pool, judged->payers, &payer);
-    POOL_APPEND(&history->pool, judged->targets, &m->target);
+    POOL_APPEND(&history->pool, judged->targets, &target);
     if (history->pool.has_failed) return;
     size_t at = judged->recoveries.n - 1;
     for (; at > 0 && judged->recoveries.all[at - 1].day > paid.day; at--) {
@@ -240,7 +251,7 @@ void judgment_add_recovery(struct loan_history *history, const struct received_p
     }
     judged->recoveries.all[at] = paid;
     judged->payers.all[at] = payer;
-    judged->targets.all[at] = m->target;
+    judged->targets.all[at] = target;
 }
 
 static void add_recoveries(struct loan_history *history, struct suit_in_history *suit)

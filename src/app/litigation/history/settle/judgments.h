@@ -38,7 +38,7 @@ enum gz_err judgments_add_to_history(const struct loan_sources *s, struct loan_h
 void judgment_add_recovery(struct loan_history *history, const struct received_payment *m,
                            struct judged_debt_inputs *judged);
 
-/* Sets suit->fees, and the fee changes of its debt. A failed allocation is reported later by
+/* Sets suit->fees, and what they change in its debt. A failed allocation is reported later by
  * loan_history_check_out_of_memory. */
 void suit_fees_settle(struct loan_history *h, struct suit_in_history *suit);
 /* Settles the suits without an operative part. */

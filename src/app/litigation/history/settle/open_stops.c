@@ -8,6 +8,7 @@
 #include "app/litigation/history/debt/case_balances.h"
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/debt/suit_fees.h"
 #include "app/litigation/history/state/upgrade_mark.h"
 
 /* The orders have replaced this balance. Principal that it shows as repaid after their sums must
@@ -65,6 +66,19 @@ static void add_stops_of_entries(struct loan_history *h, struct suit_in_history 
                       (struct debt_stop){STOP_NEWER_PART, balance->on, .source = part->record});
 }
 
+/* A debt that was paid before the refund stays paid, whatever the refund was of. */
+static void add_stop_for_refund(struct loan_history *h, struct suit_in_history *suit)
+{
+    const int32_t        day = suit->fees.account.unconfirmed_refund_on;
+    struct loan_debt     before;
+    struct iso_date_text source;
+    if (day == 0 ||
+        (stopped_debt_ignoring_stops(h, suit->reference, date_of_days(day - 1), &before) == GZ_OK &&
+         before.sums.paid_on != OWED_NEVER))
+        return;
+    debt_stop_add(h, suit, suit_fees_stop_for_refund(day, &source));
+}
+
 /* Whether a decision is in force does not depend on its orders, so that doubt needs no part. */
 static bool lacks_its_part(const struct suit_in_history *suit, const struct debt_stop *stop)
 {
@@ -100,6 +114,7 @@ enum gz_err keep_open_stops(const struct loan_history *h, struct suit_in_history
 enum gz_err debt_stop_resolve_all(struct loan_history *h, struct suit_in_history *suit)
 {
     add_stops_of_entries(h, suit);
+    add_stop_for_refund(h, suit);
     /* The loop of the stops: a paid debt drops some stops, and a stop withholds the debt. So the
      * debt is asked here as if nothing had stopped it. */
     return keep_open_stops(h, suit);

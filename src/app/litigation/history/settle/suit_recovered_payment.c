@@ -117,7 +117,8 @@ static struct payment_breakdown read_breakdown_of_payment(
     POOL_EACH(step, *steps) {
         if (step->payment != paid) continue;
         const int64_t principal = step->split[OWED_PRINCIPAL];
-        const int64_t costs = step->split[OWED_COURT_FEE] + step->split[OWED_COSTS];
+        const int64_t costs =
+            step->split[OWED_COURT_FEE] + step->split[OWED_COSTS] + step->split[OWED_OUTLAYS];
         return (struct payment_breakdown){.principal = principal,
                                           .interest = step->amount - principal - costs,
                                           .costs = costs,

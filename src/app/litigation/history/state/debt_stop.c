@@ -20,6 +20,7 @@ const struct debt_stop_wording debt_stop_wordings[STOP_CAUSES] = {
     [STOP_WAIVER] = {"waiver", "减免尚未计入欠款"},
     [STOP_WAIVER_CHANGED] = {"waiver_changed", "已扣除的减免又经更正或冲正"},
     [STOP_BOOKS] = {"books", "账面余额减少，回款未登记"},
+    [STOP_REFUND_UNCONFIRMED] = {"refund_unconfirmed", "退费是否冲减欠款不明"},
     [STOP_IN_KIND] = {"in_kind", "以物抵债的金额未登记"},
     [STOP_SALE_UNRULED] = {"sale_unruled", "成交裁定未登记"},
     [STOP_AGREEMENT] = {"agreement", "执行和解的条款未登记"},

@@ -26,8 +26,8 @@ struct staff_entered_fee_payments {
     /* For each entered payment, its day and the amount by which it raised the total paid. */
     struct dated_sums   payments;
     struct fee_payments other_fees; /* paid for an appeal, a freeze and the like */
-    struct dated_sums   refunds;    /* an amount of 0 is unknown */
-    struct dated_sums   moves;      /* 改向被告追索, once a reviewer has agreed */
+    struct fee_refunds  refunds;
+    struct dated_sums   moves; /* 改向被告追索, once a reviewer has agreed */
 };
 
 struct noticed_fee {

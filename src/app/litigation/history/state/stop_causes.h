@@ -36,6 +36,7 @@ enum debt_stop_cause {
     STOP_DEDUCTION_UNSTATED = 30, /* a payment has no place (payment_places.h) */
     STOP_RATE_UNSTATED = 32,      /* own periods leave several rates to the contract */
     STOP_SALE_UNRULED = 33,       /* money has come from a sale whose ruling is not entered */
+    STOP_REFUND_UNCONFIRMED = 34, /* a refund may be of the fee in a balance (fee_account.h) */
     STOP_CAUSES
 };
 

@@ -170,6 +170,10 @@ enum gz_err enforcement_application_read_debt(struct motion_builder *d)
     watch_date_of_decision(d);
     TRY(motion_watch_repayments_for_changes(d));
     motion_watch_fact_for_changes(d, "判项或者收回的钱", json_incref(d->debt.orders));
+    /* A refund that leaves the debt as it is still ends what the application reserves. */
+    if (d->debt.suit->fees.account.refunded > 0)
+        motion_watch_fact_for_changes(d, "收到的退费",
+                                      json_integer(d->debt.suit->fees.account.refunded));
     if (d->debt.operative_part->further_orders[0] != 0)
         motion_watch_fact_for_changes(d, "另有判项",
                                       json_string(d->debt.operative_part->further_orders));

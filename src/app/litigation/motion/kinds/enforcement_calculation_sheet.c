@@ -161,6 +161,11 @@ static enum gz_err add_calculation_step_row(struct calculation_sheet           *
     case DEBT_STEP_FEE_CHANGE:
         return add_row_with_split(
             s, step, step->amount < 0 ? "法院已退的诉讼费" : "法院未退的诉讼费", step->amount);
+    case DEBT_STEP_OUTLAY_CHANGE:
+        return add_sheet_row(
+            s, (struct calculation_sheet_row){
+                   step->amount < 0 ? "已退还的垫付费用" : "执行中垫付的费用", step->day,
+                   .formula = bytes_str(step->amount < 0 ? "" : "不计利息"), step->amount});
     case DEBT_STEP_WHOLE_MONTH:
         return add_sheet_row(
             s, (struct calculation_sheet_row){
@@ -198,6 +203,12 @@ static enum gz_err add_balance_rows(struct calculation_sheet *s, const struct mo
             s, (struct calculation_sheet_row){"核定调整", step->day,
                                               .formula = bytes_str(b.entry->entered.reason),
                                               .amount = step->amount}));
+    /* The account of fees has taken refunds off the stated sums, and added outlays. */
+    POOL_EACH(r, d->debt.suit->judged.terms.restarts)
+        for (size_t i = 0; r->day == step->day && i < OWED_BALANCES; i++) {
+            b.total += r->balances[i] - b.restart.balances[i];
+            b.restart.balances[i] = r->balances[i];
+        }
     b.restart.balances[OWED_DELAY_INTEREST] += step->kept_delay_interest;
     b.total += step->kept_delay_interest;
     TRY(describe_balances("其中", b.restart.balances, &parts));

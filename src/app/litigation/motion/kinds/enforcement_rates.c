@@ -46,11 +46,19 @@ static enum gz_err describe_ordinary_interest(const struct judgment_debt_summary
 
 /* --- the whole sentence ----------------------------------------------------------------------- */
 
-static enum gz_err describe_balance(const struct confirmed_balance *b, const char *join,
+/* The debt runs from the stated sums as the account of fees has changed them. */
+static enum gz_err describe_balance(const struct judged_debt_inputs *judged, const char *join,
                                     struct buf *out)
 {
+    const struct confirmed_balance *b = judged->balance;
+    const int64_t                  *stated = b->restart.balances;
+    const int64_t *counted = judged->terms.restarts.all[judged->terms.restarts.n - 1].balances;
+    const int64_t  refunded = stated[OWED_COURT_FEE] - counted[OWED_COURT_FEE];
+    const int64_t  outlays = counted[OWED_OUTLAYS] - stated[OWED_OUTLAYS];
     TRY(append_prefixed_date(join, b->restart.day, "的余额经申请人核定", out));
     TRY(append_prefixed_yuan("为", b->total, out));
+    if (refunded > 0) TRY(append_prefixed_yuan("，扣除其中已退还的诉讼费", refunded, out));
+    if (outlays > 0) TRY(append_prefixed_yuan("，另加执行中垫付的费用", outlays, out));
     TRY(buf_add_str(out, "，此后从该余额起算，一般债务利息"));
     TRY(confirmed_balance_describe_interest(b, out));
     return buf_add_all(out, "，加倍部分", confirmed_balance_delay_label(b));
@@ -78,7 +86,7 @@ enum gz_err enforcement_rates_describe(const struct judgment_debt_summary *d, st
                         "加倍部分债务利息以逾期未付的本金和实现债权的费用为基数，"
                         "自履行期限届满的次日起按日万分之一点七五计算"));
     if (judged->balance != NULL)
-        TRY(describe_balance(judged->balance, out->n == start ? "" : "；", out));
+        TRY(describe_balance(judged, out->n == start ? "" : "；", out));
     if (out->n > start && d->interest_stopped_on.year != 0)
         TRY(describe_bankruptcy_interest_stop(d, out));
     TRY(buf_add_all(out, out->n == start ? "" : "；", orders_of_payment[judged->terms.allocation]));
