@@ -53,10 +53,11 @@ def check_november(bank):
     items = items_of(bank.carry_out_with_zeros(LOANS, [
         *(row(number, NOVEMBER, "0", "0")
           for number in (DATED, RESTORED, MISTAKEN, MISANSWERED)),
-        row(BLANK_PART, NOVEMBER, "150000", ""), row(BLANK_ZERO, NOVEMBER, "0", "", 欠息=""),
+        row(BLANK_PART, NOVEMBER, "150000", "", 欠息是否完整="否"),
+        row(BLANK_ZERO, NOVEMBER, "0", "", 欠息=""),
         row(RELAPSED, NOVEMBER, "360000", "0", 逾期天数="0"),
         row(HALF_CURED, NOVEMBER, "400000", "", 欠息="", 逾期天数="0")], WRITTEN_OFF))
-    check("a blank in place of the penalty interest is listed, and is no payment",
+    check("blank penalty interest beside incomplete interest is listed, and is no payment",
           items[BLANK_PART]["balances"][0].get("doubt") == "blank_interest"
           and bank.owed(BLANK_PART) == RUNS_ON and BLANK_PART not in bank.changed(),
           (items[BLANK_PART], bank.owed(BLANK_PART)))

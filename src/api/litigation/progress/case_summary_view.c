@@ -53,8 +53,10 @@ static void add_doubts_about_books(const struct loan_history *h, const struct su
 {
     const struct date lagging =
         note_in_history_lagging_day(h, suit->reference[0] == 0 ? NULL : suit->reference);
-    int64_t not_due = 0;
-    bool    lacks_compounding = false;
+    int64_t                         not_due = 0;
+    const struct confirmed_balance *b = suit->judged.balance;
+    bool lacks_compounding = b != NULL && b->restart.balances[OWED_INTEREST] > 0 &&
+                             confirmed_balance_lacks_base_of_compounding(suit, b->entry);
     if (date_is_known(lagging) && (d->basis == DEBT_UNKNOWN || d->sums.total > 0))
         add_field(doubts, LAGGING_BALANCE_WORDS, date_in_chinese(lagging).text);
     if (omitted_delay_has_stopped_interest(suit)) add_field(doubts, "台账利息", "已停计");

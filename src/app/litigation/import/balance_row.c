@@ -123,8 +123,50 @@ enum gz_err balance_row_check_for_case(const struct import_source *source,
     return GZ_OK;
 }
 
-/* Books that show nothing may or may not have got the fees back, so staff must state those.
- * Compound interest must not run on a sum that includes penalty interest. */
+/* --- interest that includes its missing parts ------------------------------------------------- */
+
+bool balance_row_has_complete_interest(struct import_place at)
+{
+    if (at.row->origin != NULL) at = (struct import_place){at.sheet->origin, at.row->origin};
+    return strcmp(row_view_text(at, BALANCES_INTEREST_COMPLETE), "是") == 0 &&
+           row_view_text(at, BALANCES_INTEREST)[0] != 0;
+}
+
+static const char *text_of_fen(int64_t amount, struct memory_pool *pool)
+{
+    char text[MONEY_TEXT_SIZE];
+    (void)money_encode(money_of_fen(amount), text);
+    return pool_copy_string(pool, bytes_str(text));
+}
+
+const char *balance_row_take_part(const char **interest, const char *stored,
+                                  struct memory_pool *pool)
+{
+    struct money all, part;
+    if (money_decode(bytes_str(*interest), &all) != GZ_OK ||
+        money_decode(bytes_str(stored), &part) != GZ_OK)
+        return "";
+    const int64_t taken = money_fen(money_cmp(part, all) < 0 ? part : all);
+    *interest = text_of_fen(money_fen(all) - taken, pool);
+    return text_of_fen(taken, pool);
+}
+
+/* --- completing a case's balance -------------------------------------------------------------- */
+
+/* A case has one sum for penalty and compound interest. If that held only the compound interest,
+ * the rest would pass for interest within the term, which compounds. */
+static void join_compound_with_interest(struct imported_case *given)
+{
+    struct money interest, compound;
+    if (money_decode(bytes_str(given->values[COL_INTEREST]), &interest) != GZ_OK ||
+        money_decode(bytes_str(given->values[COL_PENALTY]), &compound) != GZ_OK)
+        return;
+    given->values[COL_INTEREST] =
+        text_of_fen(money_fen(interest) + money_fen(compound), given->pool);
+    given->values[COL_PENALTY] = "";
+}
+
+/* Books that show nothing may or may not have got the fees back, so staff must state those. */
 void balance_row_complete_case(struct imported_case *given, const struct stored_case *stored,
                                struct import_item *item)
 {
@@ -132,7 +174,14 @@ void balance_row_complete_case(struct imported_case *given, const struct stored_
     const struct imported_case *last = &stored->in_force;
     if (view.row->origin == NULL) return;
     const struct import_place row = {view.sheet->origin, view.row->origin};
-    if (strcmp(given->values[COL_BALANCE_DAY], last->values[COL_BALANCE_DAY]) <= 0) return;
+    const int  order = strcmp(given->values[COL_BALANCE_DAY], last->values[COL_BALANCE_DAY]);
+    const bool includes_penalty =
+        balance_row_has_complete_interest(row) && row_view_text(row, BALANCES_PENALTY)[0] == 0;
+    if (includes_penalty && order >= 0) join_compound_with_interest(given);
+    if (includes_penalty && order == 0)
+        given->values[COL_PENALTY] = balance_row_take_part(&given->values[COL_INTEREST],
+                                                           last->values[COL_PENALTY], given->pool);
+    if (order <= 0) return;
     const bool owes = imported_case_is_above_zero(given, COL_PRINCIPAL);
     for (size_t cost = COL_FEE; owes && cost <= COL_COSTS; cost++) {
         if (import_sheet_has_column(view.sheet, cost) || !imported_case_is_above_zero(last, cost))
@@ -140,10 +189,4 @@ void balance_row_complete_case(struct imported_case *given, const struct stored_
         given->values[cost] = last->values[cost];
         imported_entry_notice(item, "本表没有诉讼费或其他费用：沿用此前余额中的金额。");
     }
-    if (strcmp(row_view_text(row, BALANCES_INTEREST_COMPLETE), "是") == 0 &&
-        imported_case_has(given, COL_INTEREST) &&
-        !import_sheet_has_column(view.sheet, COL_PENALTY) &&
-        imported_case_is_above_zero(last, COL_PENALTY) &&
-        !imported_case_is_above_zero(last, COL_COMPOUND_RATE))
-        given->values[COL_PENALTY] = "0.00";
 }

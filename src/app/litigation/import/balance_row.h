@@ -28,6 +28,14 @@ enum gz_err balance_row_check_for_case(const struct import_source *source,
 void        balance_row_complete_case(struct imported_case *given, const struct stored_case *stored,
                                       struct import_item *item);
 
+/* Whether the row says that its interest is complete (欠息是否完整). Its 欠息 then includes any
+ * 罚息 or 复利 that it lacks, for a loan and for a case. `at` may be a view. */
+bool        balance_row_has_complete_interest(struct import_place at);
+/* Such a row may correct a balance of the same day, which has that part on its own. This takes the
+ * `stored` part out of *interest, as far as it reaches, and returns what it took, or "". */
+const char *balance_row_take_part(const char **interest, const char *stored,
+                                  struct memory_pool *pool);
+
 /* Each kind checks a row that another has handed over, and becomes the item's `handed_to`. */
 enum gz_err case_import_kind_check_view(const struct import_source *source,
                                         struct import_place view, enum import_purpose purpose,

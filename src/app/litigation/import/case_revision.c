@@ -2,6 +2,7 @@
 
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/state/debt_stop.h"
+#include "app/litigation/import/balance_row.h"
 #include "app/litigation/import/case_list_revision.h"
 #include "app/litigation/import/case_rules.h"
 #include "app/litigation/import/import_sheet.h"
@@ -314,12 +315,17 @@ static struct imported_case apply_values(const struct value_comparison *x, case_
 }
 
 /* A later balance states every sum anew. A sum that it left blank could be neither carried on nor
- * taken for zero. Only delay interest is counted on (confirmed_balance.h). */
+ * taken for zero. Only delay interest is counted on (confirmed_balance.h), and complete interest
+ * includes the penalty interest. */
 static void check_new_balance(const struct value_comparison *x, struct imported_case *c)
 {
+    case_value_set needed =
+        is_later_balance(x) ? BALANCE_SUMS & ~CASE_VALUE(COL_DELAY_INTEREST) : 0;
+    if (x->item->rows.n > 0 && balance_row_has_complete_interest(x->item->rows.all[0]))
+        needed &= ~CASE_VALUE(COL_PENALTY);
     if (GIVEN(COL_BALANCE_DAY)[0] == 0)
         imported_case_fault(c, COL_BALANCE_DAY, "未填写：修改余额或利率的，请写明基准日");
-    CASE_VALUE_EACH(sum, is_later_balance(x) ? BALANCE_SUMS & ~CASE_VALUE(COL_DELAY_INTEREST) : 0)
+    CASE_VALUE_EACH(sum, needed)
         if (GIVEN(sum)[0] == 0 && imported_case_is_above_zero(&x->stored->in_force, sum))
             imported_case_fault(c, sum,
                                 "未填写：此前的余额有此项，请填写新基准日的金额，没有的填 0");

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/import/balance_row.h"
 #include "app/litigation/import/import_comparison.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/loan_column.h"
@@ -423,6 +424,22 @@ static bool has_later_balance(const struct loan_revision *r)
     return false;
 }
 
+static enum gz_err correct_balance(struct loan_revision *r, struct imported_entry *e,
+                                   const struct voucher_record *stored)
+{
+    static const struct imported_column parts[] = {{LOANS_PENALTY, "balance.penalty"},
+                                                   {LOANS_COMPOUND, "balance.compound"}};
+    for (size_t i = 0; i < COUNT_OF(parts) && balance_row_has_complete_interest(e->place); i++) {
+        struct imported_value *interest = imported_entry_find(e, "balance.interest");
+        if (interest == NULL || TEXT(e, parts[i].field)[0] != 0) continue;
+        const char *part =
+            balance_row_take_part(&interest->text, STORED(stored, parts[i].field), &r->item->pool);
+        imported_entry_set(e, (struct imported_value){parts[i].field, part, e->place,
+                                                      parts[i].column, VALUE_STATED});
+    }
+    return loan_revision_compare(r, e, stored);
+}
+
 static enum gz_err revise_balance(struct loan_revision *r, struct imported_entry *e,
                                   const struct revised_note *note)
 {
@@ -435,7 +452,7 @@ static enum gz_err revise_balance(struct loan_revision *r, struct imported_entry
     UNMATCHED_EACH(s, r, BALANCE_KIND)
         if (loan_revision_is_of_note(r, s, note->number) &&
             loan_revision_has_or_had(r, s, "occurred_on", TEXT(e, "occurred_on")))
-            return loan_revision_compare(r, e, s);
+            return correct_balance(r, e, s);
     r->item->routine_changes_n += !r->is_outdated;
     return loan_revision_add(
         r, e, FORMAT("本金 %s 元，欠息 %s 元", TEXT(e, "balance"), TEXT(e, "balance.interest")));

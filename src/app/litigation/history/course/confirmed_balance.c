@@ -41,9 +41,29 @@ bool confirmed_balance_lacks_interest(const struct confirmed_balance *b)
     return !b->entry->has_scan && balance_text(b->entry, key)[0] == 0;
 }
 
-static bool has_compound_rate(const struct confirmed_balance *b)
+static bool is_compound_rate(const char *text)
 {
-    return b->compound_text[0] != 0 && strcmp(b->compound_text, BALANCE_NO_COMPOUND) != 0;
+    return text[0] != 0 && strcmp(text, BALANCE_NO_COMPOUND) != 0;
+}
+
+static bool leaves_penalty_blank(const struct judgment_entry *entry)
+{
+    return confirmed_balance_is_from_sheet(entry) &&
+           balance_text(entry, confirmed_balance_components[OWED_PENALTY].key)[0] == 0;
+}
+
+bool confirmed_balance_lacks_base_of_compounding(const struct suit_in_history *suit,
+                                                 const struct judgment_entry  *entry)
+{
+    int64_t penalty = 0;
+    if (!leaves_penalty_blank(entry) || !is_compound_rate(balance_text(entry, "compound_rate")))
+        return false;
+    POOL_EACH(earlier, suit->entries) {
+        if (earlier == entry) break;
+        if (judgment_entry_is_in_force(earlier, ENTRY_IS_BALANCE) && !leaves_penalty_blank(earlier))
+            penalty = balance_fen(earlier, confirmed_balance_components[OWED_PENALTY].key);
+    }
+    return penalty > 0;
 }
 
 /* Only an import stores a balance without its paper. Staff's form leaves none of these open. */
@@ -80,7 +100,9 @@ struct confirmed_balance confirmed_balance_of_entry(const struct suit_in_history
     b.is_unreadable =
         r->interest == RESTART_AT_NAMED_RATE &&
         !judgment_rate_decode(bytes_str(b.rate_text), suit->judged.terms.day_base, &r->rate);
-    if (has_compound_rate(&b))
+    if (confirmed_balance_lacks_base_of_compounding(suit, entry))
+        b.compound_text = BALANCE_NO_COMPOUND;
+    if (is_compound_rate(b.compound_text))
         b.is_unreadable |= !judgment_rate_decode(bytes_str(b.compound_text),
                                                  suit->judged.terms.day_base, &r->compound_rate);
     POOL_EACH(e, suit->entries)
@@ -161,7 +183,7 @@ enum gz_err confirmed_balance_describe_interest(const struct confirmed_balance *
     }
     if (r->interest == RESTART_AS_JUDGED) return buf_add_str(out, "按文书确定的利率和期间计算");
     TRY(buf_add_all(out, r->base > 0 ? "按" : "以未还本金为基数，按", b->rate_text));
-    if (has_compound_rate(b) && r->balances[OWED_INTEREST] > 0)
+    if (is_compound_rate(b->compound_text) && r->balances[OWED_INTEREST] > 0)
         TRY(buf_add_all(out, "，并以欠付的期内利息为基数，按", r->compound_rate.assumed_period,
                         b->compound_text));
     return buf_add_str(out, "计算至实际清偿之日");

@@ -13,9 +13,13 @@ extern const char *const confirmed_balance_interest_labels[],
 
 #define BALANCE_NO_COMPOUND   "不计"
 #define BALANCE_BESIDE_ORDERS "beside_orders" /* a field of its record */
-bool                         confirmed_balance_is_from_sheet(const struct judgment_entry *entry);
+bool confirmed_balance_is_from_sheet(const struct judgment_entry *entry);
 /* Whether the balance comes from a ledger whose cell for the interest was blank. */
-bool                         confirmed_balance_lacks_interest(const struct confirmed_balance *b);
+bool confirmed_balance_lacks_interest(const struct confirmed_balance *b);
+/* Whether the balance has a rate for compound interest, but a sheet has put into its interest the
+ * penalty interest that an earlier balance stated apart. As on a loan, that sum bears none. */
+bool confirmed_balance_lacks_base_of_compounding(const struct suit_in_history *suit,
+                                                 const struct judgment_entry  *entry);
 /* Decodes an entry of the kind ENTRY_IS_BALANCE. The result borrows from the entry and the suit. */
 struct confirmed_balance     confirmed_balance_of_entry(const struct suit_in_history *suit,
                                                         const struct judgment_entry  *entry);
