@@ -120,9 +120,9 @@ static enum gz_err check_start_from_books(const struct claim_validation_context 
     const int64_t                 stated =
         money_fen(n->books_interest) + money_fen(n->books_penalty) + money_fen(n->books_compound);
     const bool has_days = n->compound_from.year != 0 || n->overdue_since.year != 0;
-    if (!n->from_books && (stated > 0 || has_days || n->split_payments_n > 0))
+    if (!n->from_books && (stated > 0 || has_days))
         return reject_claim_field(c, "from_books", REFUSAL_CONFLICT,
-                                  "账面欠息和已拆分的还款只用于从账面余额起算：请写 true");
+                                  "账面欠息只用于从账面余额起算：请写 true");
     for (size_t i = 0; i < n->split_payments_n; i++) {
         const struct date day = n->split_payments[i].date;
         if (is_before(day, n->interest_from) || !is_before(day, claim_cutoff_date(c->in, n)))

@@ -86,7 +86,7 @@ struct claim_loan_note {
     const struct claim_payment         *payments; /* payments for this note alone */
     const struct claim_recovery_cost   *costs;
     /* The note starts from the bank's balance of the day before `interest_from`. Only then may it
-     * have the members below, and be due before that day. */
+     * have the three sums and two days below, and be due before that day. */
     bool                                from_books;
     struct money books_interest, books_penalty, books_compound; /* unpaid on that day */
     /* If `compound_from` is absent, `books_interest` bears no compound interest. */

@@ -138,7 +138,7 @@ static bool is_zero(const struct judged_balance *b)
 /* Whoever types a balance knows of the money that is recorded. */
 static bool lags(const struct balance_series *s, const struct judged_balance *b)
 {
-    if (b->origin == BALANCE_TYPED || !exceeds(b->known_money, 0)) return false;
+    if (b->origin == BALANCE_TYPED || !exceeds(b->known_money, b->included_money)) return false;
     return exceeds(b->known_money, fall_of_principal(b)) &&
            exceeds(b->known_money, fall_of_total(b) + find_allowance(s, b));
 }
@@ -213,7 +213,8 @@ int64_t balance_verdict_unexplained(const struct judged_balance *b)
 enum balance_doubt balance_verdict_doubt(const struct judged_balance *b)
 {
     if (b->verdict != BALANCE_IS_ROUTINE) return BALANCE_UNDOUBTED;
-    if (exceeds(b->known_money, 0) && !exceeds(b->fall, 0)) return BALANCE_HAS_NOT_FALLEN;
+    if (exceeds(b->known_money, b->included_money) && !exceeds(b->fall, 0))
+        return BALANCE_HAS_NOT_FALLEN;
     if (has_blank_interest(b)) return BALANCE_HAS_BLANK_INTEREST;
     return exceeds(-fall_of_total(b), comparable_total(b->last, b)) ? BALANCE_HAS_DOUBLED
                                                                     : BALANCE_UNDOUBTED;

@@ -1,20 +1,35 @@
-/* Judges each balance of a note or an imported case against the last one that counted
- * (docs/dev/balances.md). It calculates no debt. Amounts are in fen, and days are counted since
- * 1970. Pure. */
+/* Judges each balance of a note or an imported case against the last one that counted, because a
+ * bank's books are late, stop counting interest, and show zero after a write-off.
+ * docs/dev/balances.md has a case in figures.
+ *
+ * The known money is what was paid or waived after the last balance, up to the new one's day. A
+ * total has the principal, interest and costs that both balances state, without delay interest. The
+ * allowance is the last total's interest between the two days at the loan's rate, which for a note
+ * is its penalty rate. Without a rate it is 0.05 % a day if the balance fell, and otherwise
+ * nothing. Differences of up to 1.00 yuan are none.
+ *
+ * The allowance is a guess. It can hide a small payment that the books have not taken, and a
+ * quarter's interest can exceed it, so that a right balance lags.
+ *
+ * This module calculates no debt. Amounts are in fen, and days are counted since 1970. Pure. */
 #pragma once
 #include "litigation/dated_sum.h"
 
 /* The first of these that fits applies. */
 enum balance_verdict {
     BALANCE_IS_CONFIRMED, /* Staff have confirmed it (余额核定), so it is not judged. */
+    /* It follows a write-off or sale, or is an unexplained zero just before one. A case's must also
+     * have no principal, and be the first since. */
     BALANCE_IS_BOOKED_OUT,
     BALANCE_HAS_VOID_PAYMENT, /* It has taken a repayment that was reversed after its day. */
     BALANCE_IS_ZERO,
     BALANCE_IS_FIRST,
+    /* The known money exceeds the fall of the principal, and also that of the total plus the
+     * allowance. A balance that staff have typed never lags. */
     BALANCE_LAGS,
-    BALANCE_IS_CURED,
-    BALANCE_ROSE,
-    BALANCE_FELL,
+    BALANCE_IS_CURED, /* It states that the last one's arrears are gone, before all is due. */
+    BALANCE_ROSE,     /* The principal is higher. */
+    BALANCE_FELL,     /* The principal or the total fell by more than the known money. */
     BALANCE_IS_ROUTINE,
 };
 const char *balance_verdict_name(enum balance_verdict verdict); /* as JSON has it */
@@ -42,6 +57,7 @@ struct judged_balance {
     int64_t             rate; /* the loan's own for a year, in 10⁻¹²; 0 if it is unknown */
     enum balance_origin origin;
     enum stated_arrears arrears;
+    int64_t included_money; /* known money that the note's records prove the balance to include */
 
     /* balance_verdict_judge_all sets the rest. */
     enum balance_verdict         verdict;

@@ -15,7 +15,7 @@ struct book_balance {
     int32_t                  overdue_since;     /* as stated or implied; or BOOK_BALANCE_UNKNOWN */
     bool                     is_whole;          /* it states the unpaid interest */
     bool                     is_lump;           /* `interest` may include penalty interest */
-    bool                     is_complete;       /* no interest up to its day is left out */
+    bool                     is_complete;       /* the stated parts hold all its interest */
     bool                     denies_arrears;    /* it counts zero overdue days */
 };
 struct book_balance   book_balance_decode(const struct loan_entry *e);

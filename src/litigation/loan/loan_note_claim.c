@@ -4,6 +4,7 @@
 #include "litigation/loan_claim_calculation.h"
 #include "litigation/loan/loan_calculation_state.h"
 #include "litigation/loan/loan_note_penalty.h"
+#include "litigation/loan/note_books.h"
 
 enum {
     /* If the bank's own balance for a loan note is zero, no suit is filed for a claim below this
@@ -215,6 +216,57 @@ enum gz_err note_recalculate_claim_to_cutoff(struct loan_calculation *c, const s
     return calculate_claim_on_note(c, n->claim_input, cutoff, out, &warnings);
 }
 
+/* --- repayments after a complaint's service --------------------------------------------------- */
+
+static struct loan_sums sum_stated_parts_of_day(const struct loan_note *n, int32_t day)
+{
+    struct loan_sums sum = {0};
+    for (size_t i = 0; i < n->payments_n; i++) {
+        if (n->payments[i]->day != day) continue;
+        const struct claim_split_payment own = note_books_stated_split(n->payments[i]);
+        sum =
+            loan_sums_add(sum, (struct loan_sums){money_fen(own.principal), money_fen(own.interest),
+                                                  money_fen(own.penalty), money_fen(own.compound)});
+    }
+    return sum;
+}
+
+/* The books do not know that a complaint has made all interest due, so they give more of a payment
+ * to the principal than the contract's order does. The bank has accepted that money as principal,
+ * and cannot claim that principal again. Such a payment keeps its split. LAW 民法典#561 */
+static enum gz_err keep_booked_splits(struct loan_calculation *c, struct loan_note *n)
+{
+    struct claim_loan_note     *q = &n->claim_input;
+    struct claim_payment       *whole = arena_array(c->arena, q->payments_n, sizeof *whole);
+    struct claim_split_payment *split = arena_array(c->arena, q->payments_n, sizeof *split);
+    const struct claim_payment *all = q->payments, *const end = all + q->payments_n;
+    if (whole == NULL || split == NULL) return GZ_MEMORY;
+    q->payments = whole;
+    q->payments_n = 0;
+    q->split_payments = split;
+    for (const struct claim_payment *paid = all; paid < end; paid++) {
+        const int32_t          day = (int32_t)date_to_days(paid->date);
+        const struct loan_sums stated = sum_stated_parts_of_day(n, day);
+        const int64_t          booked = n->drawn - value_timeline_value_on_day(&n->repaid, day);
+        const int64_t          rest = money_fen(paid->amount) - loan_sums_total(stated);
+        struct loan_sums       ours = {0};
+        whole[q->payments_n++] = *paid;
+        if (day < n->accelerated_on || stated.principal == 0 || rest < 0) continue;
+        const enum gz_err e = note_recalculate_claim_to_cutoff(c, n, day + 1, &ours);
+        if (e != GZ_MALFORMED) TRY(e); /* note_decide_on_claim reports that. */
+        if (ours.principal - booked <= LOAN_LITTLE_FEN) continue;
+        split[q->split_payments_n++] = (struct claim_split_payment){
+            paid->date, money_of_fen(stated.principal), money_of_fen(stated.interest),
+            money_of_fen(stated.penalty), money_of_fen(stated.compound)};
+        q->payments_n--;
+        if (rest > 0)
+            whole[q->payments_n++] = (struct claim_payment){paid->date, money_of_fen(rest)};
+    }
+    return GZ_OK;
+}
+
+/* --- deciding whether to sue ------------------------------------------------------------------ */
+
 static bool claim_reaches_minimum_to_sue(const struct loan_note *n)
 {
     const struct loan_entry *newest = n->payments_n == 0 ? NULL : n->payments[n->payments_n - 1];
@@ -263,5 +315,6 @@ enum gz_err note_calculate_claim(struct loan_calculation *c, struct loan_note *n
         return GZ_OK;
     }
     TRY(build_note_claim_input(c, n));
+    if (note_is_due_by_served_complaint(n) && n->remainder == NULL) TRY(keep_booked_splits(c, n));
     return note_decide_on_claim(c, n);
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "litigation/loan/loan_calculation_state.h"
+#include "litigation/loan/note_basis.h"
 
 enum { REPRICED_WITHIN_DAYS = 366, SINCE_DIFFERS_DAYS = 10 };
 
@@ -21,6 +22,14 @@ static void report_problem_with_default_date(struct loan_calculation    *c,
             .note = n, .message_args = {n->no, loan_format_day(c, n->overdue_since)}});
 }
 
+/* After a complaint's service the default lasts, although the books show a borrower who has caught
+ * up and pays each period's interest again. */
+static bool has_caught_up_in_books(const struct loan_note *n, int32_t day)
+{
+    return note_is_due_by_served_complaint(n) &&
+           note_arrears_on_day(n, LOAN_NEVER, day).since == LOAN_NEVER;
+}
+
 /* Whether a repayment record seems to be missing. A borrower who keeps paying exactly each period's
  * interest after the default date was probably not in arrears. */
 static bool repayment_record_seems_missing(const struct loan_note *n)
@@ -36,7 +45,8 @@ static bool repayment_record_seems_missing(const struct loan_note *n)
             last = n->rows[row].adjusted_due;
         }
         if (paid.penalty + paid.compound == 0 && !is_within_rounding_tolerance(due) &&
-            is_within_rounding_tolerance(paid.interest - due))
+            is_within_rounding_tolerance(paid.interest - due) &&
+            !has_caught_up_in_books(n, n->payments[i]->day))
             return true;
     }
     return false;

@@ -170,15 +170,23 @@ bool loan_note_was_overdue(const struct loan_note *n, int32_t day)
     return note_arrears_on_day(n, n->accelerated_on, day - 1).since != LOAN_NEVER;
 }
 
+/* Arrears that are paid after a complaint's service do not undo what its own suit rests on. They
+ * matter to a notice, or to a new suit, which the bank may still hold back. */
+static bool was_called_without_arrears(const struct loan_calculation *c, const struct loan_note *n)
+{
+    if (note_arrears_on_day(n, LOAN_NEVER, n->accelerated_on).since == LOAN_NEVER) return true;
+    if (note_is_due_by_served_complaint(n) && c->input->basis.rule == LOAN_BASIS_OF_SUIT)
+        return false;
+    return note_arrears_on_day(n, LOAN_NEVER, c->day - 1).since == LOAN_NEVER;
+}
+
 void note_find_default(struct loan_calculation *c, struct loan_note *n)
 {
     add_grace_days_and_skip_holidays(c, n);
     find_acceleration(c, n);
     n->overdue_since = note_arrears_on_day(n, n->accelerated_on, c->day - 1).since;
     note_find_reminder_since_default(c, n);
-    if (n->accelerated_on != LOAN_NEVER &&
-        (note_arrears_on_day(n, LOAN_NEVER, n->accelerated_on).since == LOAN_NEVER ||
-         note_arrears_on_day(n, LOAN_NEVER, c->day - 1).since == LOAN_NEVER))
+    if (n->accelerated_on != LOAN_NEVER && was_called_without_arrears(c, n))
         LOAN_REPORT(c, CALLED_WITHOUT_ARREARS, .note = n);
 }
 

@@ -73,9 +73,11 @@ static bool leaves_blank(const struct loan_entry *e, const struct loan_entry *ea
            loan_entry_numeric_value(earlier, field) > LOAN_LITTLE_FEN;
 }
 
-/* A blank part of the interest is no payment, unless the stated interest may include that part. */
+/* A blank part of the interest is no payment, unless the stated interest includes that part: the
+ * balance says that it is complete, or is high enough. */
 static bool omits_part_of_interest(const struct balance_series *s, const struct judged_balance *b)
 {
+    if (book_balance_decode(b->source).is_complete) return false;
     const struct judged_balance *whole = b;
     do {
         if (whole == s->all) return false;
@@ -106,6 +108,21 @@ static void read_balance(const struct loan_calculation *c, const struct loan_not
         b->arrears = ARREARS_UNSTATED;
 }
 
+/* A payment may have paid more interest than the allowance, such as interest that the books had not
+ * posted before. The records then show that the balance does not lag. */
+static enum gz_err check_lags_against_records(struct loan_calculation *c, struct loan_note *n)
+{
+    struct balance_series *s = &n->balances;
+    for (struct judged_balance *b = s->all; b < s->all + s->n; b++) {
+        bool is_equal = false;
+        if (b->verdict == BALANCE_LAGS) TRY(note_records_equal_balance(c, n, b->source, &is_equal));
+        if (!is_equal) continue;
+        b->included_money = b->known_money;
+        balance_verdict_judge_all(s);
+    }
+    return GZ_OK;
+}
+
 enum gz_err note_balances_judge(struct loan_calculation *c, struct loan_note *n)
 {
     struct balance_series *s = &n->balances;
@@ -121,7 +138,7 @@ enum gz_err note_balances_judge(struct loan_calculation *c, struct loan_note *n)
     const struct claim_loan_note terms = find_penalty_terms(c, *n);
     for (size_t i = 0; i < s->n; i++) read_balance(c, n, &terms, &s->all[i]);
     balance_verdict_judge_all(s);
-    return GZ_OK;
+    return check_lags_against_records(c, n);
 }
 
 bool note_balances_pass_over(const struct loan_note *n, int32_t day)

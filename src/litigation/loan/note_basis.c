@@ -201,15 +201,14 @@ static bool has_repayment_until(const struct loan_note *n, int32_t day)
 static enum gz_err find_hidden_repayment(const struct basis_choice *x,
                                          const struct loan_entry *start, bool *is_found)
 {
-    const struct book_balance b = book_balance_decode(start);
-    struct loan_sums          ours;
+    struct bank_balance_comparison b;
     *is_found = false;
     if (has_repayment_until(x->n, x->n->balance->day) || !loan_entry_is_imported(x->n->drawdown))
         return GZ_OK;
     *is_found = x->n->is_sued && !note_balances_is_whole(x->n, x->n->balance);
-    if (*is_found || !b.is_complete) return GZ_OK;
-    TRY(note_balance_on_day(x->c, x->n, b.day, &ours));
-    *is_found = loan_sums_total(ours) - b.principal - book_balance_interest(&b) > LOAN_LITTLE_FEN;
+    if (*is_found || !book_balance_decode(start).is_complete) return GZ_OK;
+    TRY(note_compare_as_booked(x->c, x->n, start, &b));
+    *is_found = b.our_principal + b.our_interest - b.principal - b.interest > LOAN_LITTLE_FEN;
     return GZ_OK;
 }
 

@@ -54,6 +54,17 @@ enum gz_err note_balance_on_day(struct loan_calculation *c, const struct loan_no
                                 struct loan_sums *out);
 int64_t     note_interest_tolerance(const struct loan_calculation *c, const struct loan_note *n,
                                     int32_t day, int64_t principal);
+/* Compares the records with the balance that a record states, as the books calculate on its day.
+ * They know of no complaint, and so of no acceleration by one. Nothing is reported or changed. */
+enum gz_err note_compare_as_booked(struct loan_calculation *c, struct loan_note *n,
+                                   const struct loan_entry *e, struct bank_balance_comparison *out);
+/* Whether that comparison leaves no room for a repayment that the balance lacks. */
+enum gz_err note_records_equal_balance(struct loan_calculation *c, struct loan_note *n,
+                                       const struct loan_entry *e, bool *out);
+static inline bool note_is_due_by_served_complaint(const struct loan_note *n)
+{
+    return n->accelerated_on != LOAN_NEVER && n->acceleration == NULL;
+}
 /* Returns the newest repayment that states the principal left, or NULL. */
 const struct loan_entry *note_last_repayment_with_balance(const struct loan_note *n);
 

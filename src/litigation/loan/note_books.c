@@ -504,7 +504,7 @@ static void forget_claim_from_records(struct loan_note *n)
 {
     n->is_sued = false;
     n->claimed = (struct loan_sums){0};
-    n->is_due_by_complaint = n->accelerated_on != LOAN_NEVER && n->acceleration == NULL;
+    n->is_due_by_complaint = note_is_due_by_served_complaint(n);
     if (!loan_entry_has_field(n->drawdown, LOAN_AMOUNT)) n->drawn = n->books->balance.principal;
     if (!loan_entry_has_field(n->drawdown, LOAN_TERM_END))
         n->moved_maturity = (int32_t)date_to_days((struct date){INPUT_YEAR_LAST, 12, 31});

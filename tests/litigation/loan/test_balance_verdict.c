@@ -1,4 +1,4 @@
-/* The verdict on a balance, by the table of docs/dev/balances.md. */
+/* The verdict on a balance, by the rules of balance_verdict.h. */
 #include "check.h"
 #include "litigation/fen_amounts_and_rates.h"
 #include "litigation/loan/balance_verdict.h"

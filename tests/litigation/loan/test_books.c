@@ -15,6 +15,7 @@ struct sample_loan {
     const char                      *system;
     struct loan_basis                basis;
     struct date                      day;
+    struct served_complaint          served; /* none if its day is 0 */
     size_t                           n;
     struct loan_record               records[RECORDS_MAX];
     struct loan_field_name_and_value fields[RECORDS_MAX][FIELDS_MAX];
@@ -80,7 +81,9 @@ static void lend_in_instalments(struct sample_loan *l)
 
 static struct loan_calc_input input_of(const struct sample_loan *l)
 {
+    struct served_complaint *served = (struct served_complaint *)(uintptr_t)&l->served;
     return (struct loan_calc_input){l->day, .records_n = l->n, .records = l->records,
+                                    .served_complaints = {served, served->day != 0},
                                     .basis = l->basis};
 }
 
@@ -708,6 +711,142 @@ static void a_lagging_balance_with_less_principal_stops_a_new_claim(void **)
     assert_int_equal(count_stops_and_reminders(&l), 0);
 }
 
+/* --- interest that includes its missing parts ------------------------------------------------- */
+
+static void complete_interest_includes_a_missing_penalty(void **)
+{
+    LOAN(l, SHEET);
+    lend_matured_loan(&l);
+    l.day = (struct date){2027, 2, 1};
+    BALANCE(&l, "2027-01-31", "150000.00", "balance.interest", "4000.00");
+    assert_int_equal(calculate(&l), 15927000);
+    l.n--;
+    BALANCE(&l, "2027-01-31", "150000.00", "balance.interest", "4000.00", "interest_complete",
+            "是");
+    assert_int_equal(calculate(&l), 15400000);
+    assert_int_equal(l.result.notes->balances.all[1].verdict, BALANCE_FELL);
+}
+
+/* --- calculating as the books do -------------------------------------------------------------- */
+
+/* It bears 72.00 a day, or 108.00 once it is due. Nothing is paid. */
+static void lend_without_compounding(struct sample_loan *l, const char *end, const char *allocation)
+{
+    ADD(l, "loan.contract", "occurred_on", "2026-08-15", "amount", "360000.00", "rate", "7.2",
+        "term.start", "2026-08-15", "term.end", end, "penalty_rate", "10.8", "day_base", "360",
+        "compound_rule", "不计收", "rest_days", "不顺延", "allocation", allocation);
+    ADD(l, "loan.drawdown", "note_no", "1", "amount", "360000.00", "rate", "7.2", "occurred_on",
+        "2026-08-15", "term.end", end, "repayment_method", "按月付息到期还本", "interest_day",
+        "15");
+}
+
+/* The books have posted 153 days of interest. The claim has 158 days up to the service. */
+static void declare_due(struct sample_loan *l, const char *allocation)
+{
+    lend_without_compounding(l, "2027-08-15", allocation);
+    l->served.day = (int32_t)DAY(2027, 1, 20);
+    l->day = (struct date){2027, 2, 13};
+    BALANCE(l, "2027-01-31", "360000.00", "balance.interest", "11016.00");
+}
+
+/* Calculates the loan, and its suit on the records, which must agree. */
+static struct loan_sums debt_on_records(struct sample_loan *l)
+{
+    l->basis = (struct loan_basis){LOAN_BASIS_OF_SUIT, .cutoff = (int32_t)DAY(2027, 1, 6)};
+    const int64_t of_suit = calculate(l);
+    assert_null(l->result.notes->books);
+    assert_int_equal(count_stops_and_reminders(l), 0);
+    l->basis = (struct loan_basis){0};
+    assert_int_equal(calculate(l), of_suit);
+    assert_null(l->result.notes->books);
+    assert_false(FOUND(l, BALANCE) || FOUND(l, BOOKS_LESS));
+    return l->result.claimed;
+}
+
+static void books_that_know_of_no_complaint_leave_a_note_on_its_records(void **)
+{
+    LOAN(l, CORE);
+    declare_due(&l, "逾期90天后先本后息");
+    assert_int_equal(loan_sums_total(debt_on_records(&l)), 36000000 + 158 * 7200 + 24 * 10800);
+    REPAY(&l, "2027-02-12", "principal", "8984.00", "interest", "11016.00", "penalty", "0",
+          "balance", "351016.00");
+    assert_int_equal(debt_on_records(&l).principal, 34000000);
+}
+
+static void a_repayment_after_the_service_keeps_the_principal_that_it_states(void **)
+{
+    LOAN(l, CORE);
+    declare_due(&l, "费用利息本金");
+    REPAY(&l, "2027-02-12", "principal", "10000.00", "interest", "11016.00", "penalty", "0");
+    const struct loan_sums owed = debt_on_records(&l);
+    assert_int_equal(owed.principal, 35000000);
+    assert_int_equal(loan_sums_total(owed), 35000000 + 5 * 7200 + 23 * 10800 + 10500);
+    l.day = (struct date){2027, 3, 1};
+    BALANCE(&l, "2027-02-28", "350000.00", "balance.interest", "2226.00");
+    assert_int_equal(loan_sums_total(debt_on_records(&l)), loan_sums_total(owed) + 16 * 10500);
+}
+
+static void a_missing_repayment_still_moves_such_a_note_to_the_books(void **)
+{
+    LOAN(l, CORE);
+    declare_due(&l, "费用利息本金");
+    l.day = (struct date){2027, 3, 1};
+    BALANCE(&l, "2027-02-28", "360000.00", "balance.interest", "8248.00");
+    assert_int_equal(calculate(&l), 36824800);
+    assert_true(FOUND(&l, BOOKS_LESS));
+}
+
+/* The note matured on 2026-11-15, with 92 days of interest. */
+static bool is_on_records_with_penalty(const char *penalty, const char *is_complete)
+{
+    LOAN(l, CORE);
+    lend_without_compounding(&l, "2026-11-15", "费用利息本金");
+    BALANCE(&l, "2026-12-31", "360000.00", "balance.interest", "6624.00", "balance.penalty",
+            penalty, "interest_complete", is_complete);
+    calculate(&l);
+    return l.result.notes->books == NULL;
+}
+
+static void books_may_post_penalty_interest_only_on_the_interest_day(void **)
+{
+    assert_true(is_on_records_with_penalty("5076.00", "是")); /* 47 days */
+    assert_true(is_on_records_with_penalty("3240.00", "否")); /* 30 days, to 15 December */
+    assert_false(is_on_records_with_penalty("3240.00", "是"));
+    assert_false(is_on_records_with_penalty("4100.00", "否"));
+    assert_false(is_on_records_with_penalty("2000.00", "否"));
+}
+
+static void complete_interest_is_compared_with_all_that_the_records_give(void **)
+{
+    LOAN(l, CORE);
+    lend_without_compounding(&l, "2026-11-15", "费用利息本金");
+    BALANCE(&l, "2026-12-31", "360000.00", "balance.interest", "6624.00");
+    calculate(&l);
+    assert_null(l.result.notes->books);
+    l.n--;
+    BALANCE(&l, "2026-12-31", "360000.00", "balance.interest", "6624.00", "interest_complete",
+            "是");
+    assert_int_equal(calculate(&l), 36662400 + 5 * 10800);
+}
+
+/* The repayment pays 46 days of penalty interest, of which the last balance had posted none. */
+static enum balance_verdict verdict_after_unposted_interest(const char *interest)
+{
+    LOAN(l, CORE);
+    lend_without_compounding(&l, "2026-11-15", "费用利息本金");
+    BALANCE(&l, "2026-11-30", "360000.00", "balance.interest", "6624.00", "balance.penalty", "0");
+    REPAY(&l, "2026-12-31", "principal", "0", "interest", "6624.00", "penalty", "4968.00");
+    BALANCE(&l, "2026-12-31", "360000.00", "balance.interest", interest, "balance.penalty", "0");
+    calculate(&l);
+    return l.result.notes->balances.all[1].verdict;
+}
+
+static void a_balance_that_equals_the_records_does_not_lag(void **)
+{
+    assert_int_equal(verdict_after_unposted_interest("0.00"), BALANCE_IS_ROUTINE);
+    assert_int_equal(verdict_after_unposted_interest("6624.00"), BALANCE_LAGS);
+}
+
 /* --- a balance in place of its history -------------------------------------------------------- */
 
 static uint64_t seed = 20270106;
@@ -856,6 +995,13 @@ int main(void)
         cmocka_unit_test(an_acceleration_needs_arrears),
         cmocka_unit_test(arrears_that_were_paid_since_prove_no_default),
         cmocka_unit_test(only_a_loan_repaid_at_its_end_defaults_at_maturity),
+        cmocka_unit_test(complete_interest_includes_a_missing_penalty),
+        cmocka_unit_test(books_that_know_of_no_complaint_leave_a_note_on_its_records),
+        cmocka_unit_test(a_repayment_after_the_service_keeps_the_principal_that_it_states),
+        cmocka_unit_test(a_missing_repayment_still_moves_such_a_note_to_the_books),
+        cmocka_unit_test(books_may_post_penalty_interest_only_on_the_interest_day),
+        cmocka_unit_test(complete_interest_is_compared_with_all_that_the_records_give),
+        cmocka_unit_test(a_balance_that_equals_the_records_does_not_lag),
         cmocka_unit_test(a_balance_gives_its_historys_debt_or_less),
     };
     RUN_TESTS(tests);

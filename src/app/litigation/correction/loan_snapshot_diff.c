@@ -254,14 +254,37 @@ static json_t *last_interest_day_display_text(const struct loan_calc_result *a)
     return json_of_date(date_of_days(date_to_days(a->day) - 1));
 }
 
+/* A suit keeps the balance on which it was drafted, while the debt beside it on the page follows
+ * each newer one. The suit's sums are then a claim, and must not be called the debt. */
+static enum gz_err find_whether_claim_is_debt(const struct loan_claim *claim, bool *out)
+{
+    DEFER(wiped_buf_fini) struct buf memory = {0};
+    struct loan_calc_input           usual = claim->input;
+    struct loan_calc_result          debt = claim->calculation;
+    const char                      *why;
+    bool                             has_balance = false;
+    usual.basis = (struct loan_basis){.rule = LOAN_BASIS_USUAL};
+    for (size_t i = 0; i < debt.notes_n; i++) has_balance |= debt.notes[i].balances.n > 0;
+    if (has_balance && loan_calculate_claim(&usual, &memory, &debt, &why) == GZ_MEMORY)
+        return GZ_MEMORY;
+    *out = debt.claimed.principal == claim->calculation.claimed.principal &&
+           loan_sums_total(debt.claimed) == loan_sums_total(claim->calculation.claimed);
+    return GZ_OK;
+}
+
 enum gz_err loan_snapshot_diff_sums_owed(const struct loan_snapshot *then,
                                          const struct loan_snapshot *now, json_t *rows)
 {
-    static const struct compared_suit_field parts[] = {
-        {"principal", "尚欠本金"}, {"interest", "利息"}, {"penalty", "罚息"}, {"compound", "复利"}};
-    const struct loan_calc_result *a = &then->claim.calculation, *b = &now->claim.calculation;
-    const size_t                   rows_before = json_array_size(rows);
-    TRY(add_difference_row(rows, json_string("欠款合计"),
+    bool is_debt;
+    TRY(find_whether_claim_is_debt(&now->claim, &is_debt));
+    const struct compared_suit_field parts[] = {{"principal", is_debt ? "尚欠本金" : "请求的本金"},
+                                                {"interest", "利息"},
+                                                {"penalty", "罚息"},
+                                                {"compound", "复利"}};
+    const struct loan_calc_result   *a = &then->claim.calculation, *b = &now->claim.calculation;
+    const size_t                     rows_before = json_array_size(rows);
+    TRY(add_difference_row(rows,
+                           json_string(is_debt ? "欠款合计" : "请求金额（按起诉时的依据续算）"),
                            format_claimed_amount_at_path(then->claim_sums, "total"),
                            format_claimed_amount_at_path(now->claim_sums, "total")));
     const size_t parts_n = json_array_size(rows) == rows_before ? COUNT_OF(parts) : 1;
