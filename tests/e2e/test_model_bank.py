@@ -2,7 +2,7 @@
 """A model bank (model_bank_books.py) exports its loans and cases each month, and every second month
 only as one short sheet (model_bank_exports.py). Its books are late and count interest in four ways.
 Staff enter some of the payments, and draft and hand in suits. Four rules must hold in every month.
-All people are invented."""
+A second bank has exact debts (model_bank_balances.py). All people are invented."""
 import argparse
 import random
 import re
@@ -12,6 +12,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from fractions import Fraction
 
+import model_bank_balances
 from model_bank_books import LATE_DAYS_MAX, LITTLE, POSTS_INTEREST, Debt, Loan
 from model_bank_exports import EXPORTS
 from support.bank.monthly_bank import CASES, LOANS, MonthlyBank, case_row, loan_row, scans_of
@@ -361,6 +362,7 @@ def main():
               "3: a pending suit has its task", "3: a draft cannot be handed in",
               "4: a quiet loan is folded"} - set(+bank.seen)
     check("the bank has lived through each kind of month", not unseen, unseen)
+    model_bank_balances.live(check, random.Random(asked.seed), asked.months)
     check.finish()
 
 
