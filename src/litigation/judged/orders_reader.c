@@ -222,11 +222,27 @@ static int last_number(const struct orders_reader *r, enum reading_field field)
     return field == READ_PRIORITY ? (int)r->c->collateral_n : 0;
 }
 
+/* The costs are a sum of several items, so 律师费4000元 is only a part of them beside an amount
+ * whose name is unknown, such as 保全担保费500元. */
+static bool has_unplaced_cost(const struct orders_reader *r)
+{
+    POOL_EACH(amount, r->phrases) {
+        if (amount->is_placed || !orders_phrase_has(amount, U"m")) continue;
+        POOL_EACH(name, r->phrases)
+            if (name->clause == amount->clause && !name->is_placed &&
+                name->meaning != PHRASE_FEE_NAME && orders_phrase_has(name, U"费|损"))
+                return true;
+    }
+    return false;
+}
+
 void orders_reader_finish(struct orders_reader *r)
 {
     bool *is_unread = pool_alloc(r->pool, r->phrases.n + 1);
     if (is_unread == NULL) return;
     POOL_EACH(phrase, r->phrases) is_unread[phrase->sentence] |= !phrase->is_placed;
+    if (orders_reader_has_cited(r, READ_COSTS, 0) && has_unplaced_cost(r))
+        orders_reader_doubt(r, READ_COSTS, 0);
     for (enum reading_field field = 0; field <= READ_PRIORITY; field++)
         for (int number = field >= READ_LIABILITY; number <= last_number(r, field); number++)
             add_stated(r, field, number, is_unread);

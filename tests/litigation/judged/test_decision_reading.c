@@ -234,6 +234,8 @@ static void each_pattern_is_wholly_read(void **)
 static const char *const traps[][2] = {
     {PRINCIPAL "，利息以还款当日原告系统所载为准。" FEE,
      "principal=300000 days=10 interest=? periods=? unread=1"},
+    {PRINCIPAL "、律师费4000元、保全担保费500元，合计304500元。" FEE, "principal=300000 costs=?"},
+    {PRINCIPAL "、律师费4000元；被告林晓岚支付原告保全担保费500元。" FEE, "costs=?"},
     {PRINCIPAL "及律师费（凭票）。" FEE, "costs=? unread=1"},
     {PRINCIPAL "及利息（自2026年3月3日起按年利率6%的50%计算）。" FEE, "periods=? costs=0 unread=1"},
     {PRINCIPAL "，并支付上述借款的利息。" FEE, "periods=? unread=1"},
