@@ -139,7 +139,7 @@ static void an_amendment_counts_anew_after_a_payment(void **state)
     compose_motion(x, MOTION_AMENDMENT, "{}");
     assert_string_equal(
         text_at(x, LETTER),
-        "申请人：" WHO "\n" CASE "，因被告在起诉后归还了部分欠款，诉讼请求变更为：\n"
+        "申请人：" WHO "\n" CASE "，因被告已归还部分欠款，诉讼请求变更为：\n"
         "1. 判令被告林晓岚偿还原告借款本金80,000.00元；\n"
         "2. 判令被告林晓岚支付截至2025年3月19日的罚息84.00元，以及自2025年3月20日起至实际清偿之日止，"
         "以尚欠本金80,000.00元为基数、按年利率5.4%计算的罚息（一年按360日计，其间还款的自还款日起相应减少基数）；\n"
@@ -175,7 +175,7 @@ static void an_amendment_counts_anew_after_a_payment(void **state)
                "0.00"); /* on a day that the court's claim counts already */
     assert_says(why_stale(x, MOTION_AMENDMENT), "还款记录");
     compose_motion(x, MOTION_AMENDMENT, "{}");
-    assert_says(text_at(x, LETTER), "，因被告在起诉后归还了部分欠款，");
+    assert_says(text_at(x, LETTER), "，因被告已归还部分欠款，");
     judge_case(x);
     assert_says(why_stale(x, MOTION_AMENDMENT), "已作出裁判");
 }
@@ -281,11 +281,10 @@ static void an_amendment_keeps_the_costs_that_are_left(void **state)
     assert_refused(x, MOTION_AMENDMENT, "无需变更");
     REPAY_ALL(x);
     compose_motion(x, MOTION_AMENDMENT, "{}");
-    assert_says(
-        text_at(x, LETTER),
-        "因被告在起诉后还清了借款本息，诉讼请求变更为：\n1. 判令被告林晓岚支付律师费8,000.00元；\n"
-        "2. 判令被告周建对上述第1项债务承担连带清偿责任；\n3. 本案诉讼费用由各被告负担。\n"
-        "标的总额由113,035.00元变更为8,000.00元（大写：人民币捌仟元整）。\n此致");
+    assert_says(text_at(x, LETTER),
+                "因被告已还清借款本息，诉讼请求变更为：\n1. 判令被告林晓岚支付律师费8,000.00元；\n"
+                "2. 判令被告周建对上述第1项债务承担连带清偿责任；\n3. 本案诉讼费用由各被告负担。\n"
+                "标的总额由113,035.00元变更为8,000.00元（大写：人民币捌仟元整）。\n此致");
     assert_string_equal(text_at(x, "amount"), "8000.00");
     assert_string_equal(text_at(x, "line/evidence/0/proves"), "借款本息已经还清");
     json_decref(batch_upload_submit(x, MOTION_AMENDMENT, "accepted"));
