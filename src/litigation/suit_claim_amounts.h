@@ -100,6 +100,8 @@ struct suit_derived {
     /* The claimed interest, with penalty and compound interest */
     struct money                  interest;
     struct money                  drawn, paid_principal, paid_interest, costs_paid, costs_spent;
+    /* The notes that have matured later than agreed, after rest days or grace (suit_note). */
+    struct suit_struct_array      moved_notes;
     /* The defendants by role and by legal form, as arrays of suit_party. */
     struct suit_struct_array      borrowers, guarantors, persons, firms;
     /* Who signed as a borrower or guarantor, sued or not, as arrays of suit_party. */

@@ -106,6 +106,22 @@ static void derive_due_dates(const struct suit_facts *s, struct suit_derived *d)
     }
 }
 
+static enum gz_err list_moved_notes(struct arena *arena, const struct suit_facts *s,
+                                    struct suit_derived *d)
+{
+    const struct suit_note *notes = s->notes.first;
+    if (s->wording < SUIT_WORDING_OF_MOVED_MATURITY) return GZ_OK;
+    struct suit_note *moved = arena_array(arena, s->notes.n, sizeof *moved);
+    if (moved == NULL) return GZ_MEMORY;
+    d->moved_notes.first = moved;
+    for (const struct suit_note *n = notes; n < notes + s->notes.n; n++)
+        if (n->claim != NULL && n->claim->accelerated_on.year == 0 && n->due_on.year != 0 &&
+            is_earlier_day(n->due_on, n->claim->maturity) &&
+            is_earlier_day(n->claim->maturity, s->claim->cutoff))
+            moved[d->moved_notes.n++] = *n;
+    return GZ_OK;
+}
+
 /* A surcharge may only be inferred from a record's penalty rate, and no paper may cite a clause for
  * it. So papers name it only if the sums need it: the rate has changed, or differs between notes.
  */
@@ -318,6 +334,7 @@ enum gz_err suit_compute_derived_values(struct arena *arena, struct suit_facts *
     TRY(link_notes_to_claim_calculation(arena, s));
     TRY(sum_drawdowns_and_repayments(s, d));
     derive_due_dates(s, d);
+    TRY(list_moved_notes(arena, s, d));
     TRY(copy_terms_of_first_loan_note(arena, s, d));
     TRY(summarise_balances(arena, s, d));
     if (d->on_books == NULL) TRY(derive_interest_paid_through_date(s, d));

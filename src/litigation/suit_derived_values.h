@@ -5,7 +5,7 @@
 
 /* A seal is bound to a paper's text, and a filed paper must read as it was filed. So a template
  * corrects a sentence only for the suits that were drafted with the correction. */
-enum { SUIT_WORDING = 1 };
+enum { SUIT_WORDING_OF_MOVED_MATURITY = 2, SUIT_WORDING = 2 };
 
 /* Whether the plaintiff of this name is the bank itself, and no branch. */
 bool suit_is_name_of_head_office(struct bytes name);

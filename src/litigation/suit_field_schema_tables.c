@@ -497,6 +497,7 @@ static const struct suit_field_schema derived_facts[] = {
     FACT(derived, DATE, next, .from = "/claim/cutoff"),
     FACT(derived, DATE, first_drawn, .from = "/notes"),
     FACT(derived, DATE, last_maturity, .from = "/claim/notes"),
+    FACT(derived, LIST, moved_notes, .group = &note_group, .from = "/notes"),
     FACT(derived, DATE, accelerated_on, .from = "/claim/notes"),
     FACT(derived, DATE, complaint_served_on, .from = "/claim/notes"),
     FACT(derived, TRUTH, served_on_successors, .from = "/defendants"),

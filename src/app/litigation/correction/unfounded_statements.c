@@ -21,7 +21,7 @@ struct compared_suits {
 
 bool unfounded_statements_are_possible(const json_t *draft)
 {
-    return json_member_int(draft, "wording") < SUIT_WORDING;
+    return json_member_int(draft, "wording") == 0;
 }
 
 struct statement {
