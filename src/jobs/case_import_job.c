@@ -27,7 +27,7 @@ const struct background_job_definition case_import_job = {
 static int64_t work_on_next_draft(struct job *job)
 {
     const struct import_draft_job_options          *o = job->options;
-    DEFER(import_desk_release) struct import_draft *draft = import_desk_hold_next(o->desk);
+    DEFER(import_desk_release) struct import_draft *draft = import_desk_hold_next(o->desk, o->lane);
     if (draft == NULL) return IDLE_MS;
     import_desk_work_on(draft, o->pool);
     return 0;

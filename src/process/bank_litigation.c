@@ -74,9 +74,11 @@ static void fill_deadline_and_suit_list_caches(struct litigation_pages_context *
     if (page->board != NULL) parallel_work_run(&work, work.piece_count);
 }
 
-static void wake_import_draft_job(void *ctx)
+static void wake_import_draft_jobs(void *ctx)
 {
-    job_wake(((struct bank_litigation *)ctx)->import_drafts);
+    const struct bank_litigation *x = ctx;
+    job_wake(x->small_drafts);
+    job_wake(x->large_drafts);
 }
 
 /* Screening and deadline calculation always run. The in-memory suit list, the search index and OCR
@@ -99,7 +101,10 @@ static enum gz_err start_litigation_jobs(const struct config             *config
     TRY(import_desk_new(&x->imports.desk));
     TRY(JOB_OPEN(case_import_job, l->bank, &x->case_imports, x->site.pool, x->imports.desk));
     if (!has_pages) return GZ_OK;
-    TRY(JOB_OPEN(import_draft_job, l->bank, &x->import_drafts, x->site.pool, x->imports.desk));
+    TRY(JOB_OPEN(import_draft_job, l->bank, &x->small_drafts, x->site.pool, x->imports.desk,
+                 LANE_OF_SMALL));
+    TRY(JOB_OPEN(import_draft_job, l->bank, &x->large_drafts, x->site.pool, x->imports.desk,
+                 LANE_OF_LARGE));
     TRY(job_open(&loan_index_job, l->bank, NULL, &x->index));
     return JOB_OPEN(recognition_job, l->bank, &x->reader, .litigation = *l,
                     .engine = config_text(config, "recognition"),
@@ -142,7 +147,7 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
     out->settings_page.needs_timestamps =
         policy_is_self_signed(bank->policy) && config_text(config, "tsa_url")[0] == 0;
     out->imports =
-        (struct import_site){&out->page, .ctx = out, .on_new_draft = wake_import_draft_job};
+        (struct import_site){&out->page, .ctx = out, .on_new_draft = wake_import_draft_jobs};
     record_counts_cache_init(&out->page.record_counts);
     response_cache_init(&out->page.answers);
     ocr_stall_reason_init(&out->page.ocr_stall);
@@ -193,7 +198,8 @@ struct bytes bank_litigation_house(void *l, struct bytes unit)
 
 void bank_litigation_close(struct bank_litigation *l)
 {
-    job_close(&l->import_drafts);
+    job_close(&l->small_drafts);
+    job_close(&l->large_drafts);
     job_close(&l->case_imports);
     import_desk_free(&l->imports.desk);
     job_close(&l->reminders);

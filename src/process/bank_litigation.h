@@ -24,7 +24,7 @@ struct bank_litigation {
     /* The job that builds the loan search index; NULL without suits or without a web UI. */
     struct job                     *index;
     struct import_site              imports;
-    struct job                     *case_imports, *import_drafts;
+    struct job                     *case_imports, *small_drafts, *large_drafts;
     struct reminder_channels        channels;
     struct job                     *reminders; /* NULL if neither mail nor chat is configured. */
     struct settings_shelf          *shelf;

@@ -150,6 +150,17 @@ def check_later_files(bank):
     check("and takes them along when it is removed", scans == ["3.pdf"], scans)
 
 
+def check_small_draft_passes(bank):
+    """The scans take a process each, and their check is cancelled long before its end."""
+    files = {"scan/1": ("file", as_zip({f"{n}.pdf": picture("PDF", n) for n in range(2000)}))}
+    ask(bank.reviewer, ROUTE, {"act": "upload", "names": {"scan/1": "全部.zip"}}, files)
+    small = bank.upload([loan("XD-207")], card("XD-207")).draft
+    large = ask(bank.reviewer, f"{ROUTE}/draft")
+    ask(bank.reviewer, ROUTE, {"act": "discard"})
+    check("a small draft passes a large one",
+          (small["state"], large["state"]) == ("ready", "working"), large["state"])
+
+
 def import_credit_files(bank):
     names = ("借款合同", f"{BORROWER}身份证", "借据", "催收通知书第1页", "催收通知书第2页",
              "催收通知书回执", "律师意见")
@@ -252,6 +263,7 @@ def main():
         check_formats(bank)
         check_clash(bank)
         check_later_files(bank)
+        check_small_draft_passes(bank)
         check_failed_draft(bank, alone)
         check_credit_files(bank, alone)
         check_heavy_paper(bank)

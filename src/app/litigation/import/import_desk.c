@@ -4,6 +4,7 @@
 
 #include "app/litigation/litigation_context_pool.h"
 #include "base/refusal.h"
+#include "host/error_text.h"
 #include "host/host.h"
 #include "host/turn.h"
 
@@ -11,10 +12,15 @@ enum {
     DESK_BYTES_MAX = 600 * 1024 * 1024,
     BYTES_PER_ITEM = 4096, /* of a preview, roughly */
     TURN_TAKERS_MAX = 4,   /* Each occupies one of the socket's threads. */
+    /* A small draft takes a few seconds at most. */
+    SMALL_SHEET_BYTES_MAX = 64 * 1024,
+    SMALL_SCANS_MAX = 50,
+    SMALL_REVIEW_ITEMS_MAX = 500,
 };
-#define BUSY "其他人的导入正在处理：请过一两分钟再试"
+#define NO_MEMORY "服务器内存不足，未能完成：请把文件拆分后分批导入，或请运维人员增加内存"
+#define BUSY      "其他人的导入正在处理：请过一两分钟再试"
 
-/* The drafts of one upload share its files. Only the job changes them, once, by unpacking. It
+/* The drafts of one upload share its files. Only a job changes them, once, by unpacking. It
  * takes the desk's lock for that. */
 struct draft_files {
     struct import_bundle bundle;
@@ -23,7 +29,7 @@ struct draft_files {
     unsigned             holders;
 };
 struct import_desk {
-    pthread_mutex_t       lock, turn;
+    pthread_mutex_t       lock, turns[DRAFT_LANES];
     _Atomic unsigned      turn_takers;
     _Atomic bool          is_closing;
     struct import_draft  *oldest;
@@ -93,6 +99,22 @@ static struct draft_files *take_over_files(struct import_bundle *bundle)
     return files;
 }
 
+/* A ZIP may hold any number of scans. Unpacking moves no files from the small lane to the large
+ * one, so two jobs never unpack the same files. */
+static enum draft_lane choose_lane(const struct draft_order *order, const struct import_bundle *b)
+{
+    size_t sheet_bytes = 0;
+    if (order->reviewed.id != 0)
+        return order->reviewed.total <= SMALL_REVIEW_ITEMS_MAX ? LANE_OF_SMALL : LANE_OF_LARGE;
+    POOL_EACH(file, b->files) {
+        if (file->role != BUNDLED_SCAN) sheet_bytes += file->content.n;
+        else if (bytes_starts(file->content, BYTES_LIT("PK"))) return LANE_OF_LARGE;
+    }
+    const bool is_small = sheet_bytes <= SMALL_SHEET_BYTES_MAX &&
+                          import_bundle_count(b, BUNDLED_SCAN) <= SMALL_SCANS_MAX;
+    return is_small ? LANE_OF_SMALL : LANE_OF_LARGE;
+}
+
 static enum gz_err make_draft(struct import_desk *desk, const struct draft_order *order,
                               struct draft_files *files, struct import_draft **out)
 {
@@ -104,6 +126,7 @@ static enum gz_err make_draft(struct import_desk *desk, const struct draft_order
     *d = (struct import_draft){
         desk->last_number, *order,       .bundle = &files->bundle,       .desk = desk,
         .files = files,    .holders = 1, .used_ms = clock_monotonic_ms()};
+    d->lane = choose_lane(order, &files->bundle);
     json_incref(order->choices);
     files->holders++;
     *out = d;
@@ -124,7 +147,7 @@ enum gz_err import_desk_new(struct import_desk **out)
     *out = calloc(1, sizeof **out);
     if (*out == NULL) return GZ_MEMORY;
     pthread_mutex_init(&(*out)->lock, NULL);
-    pthread_mutex_init(&(*out)->turn, NULL);
+    for (size_t i = 0; i < DRAFT_LANES; i++) pthread_mutex_init(&(*out)->turns[i], NULL);
     return routine_shelf_new(&(*out)->shelf);
 }
 
@@ -139,7 +162,7 @@ void import_desk_free(struct import_desk **desk)
     while ((*desk)->oldest != NULL) unlink_draft(&(*desk)->oldest);
     routine_shelf_free(&(*desk)->shelf);
     pthread_mutex_destroy(&(*desk)->lock);
-    pthread_mutex_destroy(&(*desk)->turn);
+    for (size_t i = 0; i < DRAFT_LANES; i++) pthread_mutex_destroy(&(*desk)->turns[i]);
     free(*desk);
     *desk = NULL;
 }
@@ -224,7 +247,7 @@ void import_desk_drop(struct import_draft *draft)
     if (*link == draft) unlink_draft(link);
 }
 
-struct import_draft *import_desk_hold_next(struct import_desk *desk)
+struct import_draft *import_desk_hold_next(struct import_desk *desk, enum draft_lane lane)
 {
     TURN_TAKE(desk->lock);
     const int64_t expired_ms = clock_monotonic_ms() - IMPORT_DRAFT_KEPT_MS;
@@ -232,7 +255,7 @@ struct import_draft *import_desk_hold_next(struct import_desk *desk)
         struct import_draft *d = *link;
         if (d->used_ms < expired_ms) {
             unlink_draft(link);
-        } else if (d->stage == DRAFT_QUEUED) {
+        } else if (d->stage == DRAFT_QUEUED && d->lane == lane) {
             d->holders++;
             return d;
         } else {
@@ -315,13 +338,12 @@ static enum gz_err work_on_review(struct import_draft *d, const struct litigatio
 
 static enum gz_err work_on_draft(struct import_draft *d, const struct litigation_context *l)
 {
-    return d->order.reviewed.id == 0 ? work_on_upload(d, l) : work_on_review(d, l);
-}
-
-static enum gz_err work_in_turn(struct import_draft *d, const struct litigation_context *l)
-{
-    TURN_TAKE(d->desk->turn);
-    return work_on_draft(d, l);
+    TURN_TAKE(d->desk->turns[d->lane]);
+    const enum gz_err e = d->order.reviewed.id == 0 ? work_on_upload(d, l) : work_on_review(d, l);
+    if (e != GZ_OK) import_preview_fini(&d->preview);
+    if (e == GZ_OK || d->why.n > 0 || d->progress.is_cancelled) return e;
+    log_line(LOG_WARNING, "suits", "an import's preview failed: %s", err_name(e));
+    return refuse(&d->why, e, e == GZ_MEMORY ? NO_MEMORY : error_text(e));
 }
 
 enum gz_err import_desk_work_now(struct import_draft *draft, const struct litigation_context *l,
@@ -329,7 +351,7 @@ enum gz_err import_desk_work_now(struct import_draft *draft, const struct litiga
 {
     const enum gz_err e = ++draft->desk->turn_takers > TURN_TAKERS_MAX
                               ? refuse(&draft->why, GZ_BUSY, BUSY)
-                              : work_in_turn(draft, l);
+                              : work_on_draft(draft, l);
     draft->desk->turn_takers--;
     draft->stage = e == GZ_OK ? DRAFT_READY : DRAFT_FAILED;
     TRY(buf_add(why, buf_bytes(&draft->why)));
@@ -339,11 +361,7 @@ enum gz_err import_desk_work_now(struct import_draft *draft, const struct litiga
 void import_desk_work_on(struct import_draft *draft, struct litigation_pool *pool)
 {
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
-    TURN_TAKE(draft->desk->turn);
     enum gz_err e = litigation_context_acquire(pool, &l, &draft->why);
     if (e == GZ_OK) e = work_on_draft(draft, l);
-    if (e != GZ_OK && draft->why.n == 0 && !draft->progress.is_cancelled)
-        log_line(LOG_WARNING, "suits", "an import's preview failed: %s", err_name(e));
-    if (e != GZ_OK) import_preview_fini(&draft->preview);
     draft->stage = e == GZ_OK ? DRAFT_READY : DRAFT_FAILED;
 }

@@ -14,6 +14,8 @@ enum draft_stage {
     DRAFT_READY,
     DRAFT_FAILED
 };
+/* Small drafts have a job of their own, so that none waits for a month's file or 2,000 scans. */
+enum draft_lane { LANE_OF_SMALL, LANE_OF_LARGE, DRAFT_LANES };
 struct draft_order {
     int64_t                account_id;
     struct account         scope_of; /* whose access decides which items are allowed */
@@ -38,13 +40,14 @@ struct import_draft {
     struct import_desk  *desk;
     struct import_draft *newer;
     struct draft_files  *files;
+    enum draft_lane      lane;
     unsigned             holders;
     int64_t              used_ms;
     _Atomic size_t       preview_bytes;
 };
 
-enum gz_err import_desk_new(struct import_desk **out);
-void        import_desk_free(struct import_desk **desk); /* after both jobs have stopped */
+enum gz_err           import_desk_new(struct import_desk **out);
+void                  import_desk_free(struct import_desk **desk); /* after the jobs have stopped */
 struct routine_shelf *import_desk_shelf(struct import_desk *desk);
 
 /* Both replace the account's draft, and cancel the work on it. The first takes over *bundle, which
@@ -66,15 +69,15 @@ void                 import_desk_release(struct import_draft **draft); /* Use wi
 /* Takes a held draft off the desk. */
 void                 import_desk_drop(struct import_draft *draft);
 
-/* For the job: drops expired drafts, and holds the oldest queued one, or returns NULL. */
-struct import_draft *import_desk_hold_next(struct import_desk *desk);
+/* For a job: drops expired drafts, and holds the lane's oldest queued one, or returns NULL. */
+struct import_draft *import_desk_hold_next(struct import_desk *desk, enum draft_lane lane);
 void                 import_desk_work_on(struct import_draft *draft, struct litigation_pool *pool);
 void                 import_desk_cancel_all(struct import_desk *desk);
 
 /* For a command: holds a draft that is not on the desk, and takes over *bundle. */
 enum gz_err import_desk_hold_own(struct import_desk *desk, const struct draft_order *order,
                                  struct import_bundle *bundle, struct import_draft **out);
-/* Finishes such a draft, or fails with *why. Only one upload is read at a time, because that takes
- * much memory, so this waits for its turn. GZ_BUSY: too many are waiting already. */
+/* Finishes such a draft, or fails with *why. Each lane reads one upload at a time, because that
+ * takes much memory, so this waits for its turn. GZ_BUSY: too many are waiting already. */
 enum gz_err import_desk_work_now(struct import_draft *draft, const struct litigation_context *l,
                                  struct buf *why);

@@ -1,11 +1,16 @@
 /* A preview says what the lists will say, and how the records compare with the balance. */
+#include <sys/resource.h>
+#include <unistd.h>
+
 #include "app/litigation/history/build/loan_history.h"
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/import/import_desk.h"
 #include "app/litigation/import/import_fixture.h"
 #include "app/litigation/lists/loan_and_suit_list_summaries.h"
 #include "app/litigation/lists/loan_screening_job.h"
 #include "base/beijing.h"
+#include "base/words.h"
 #include "host/json_type_conversions.h"
 #include "litigation/loan/balance_cause.h"
 #include "never_says.h"
@@ -287,6 +292,39 @@ static void a_case_owes_its_balance_as_previewed(void **state)
     assert_sum(item.debt_today, debt.sums.total);
 }
 
+/* A sanitizer has reserved terabytes, and would end the program when memory runs out. */
+static void a_sheet_that_exhausts_the_memory_is_told_so(void **state)
+{
+    enum { MB = 1024 * 1024 };
+    struct sued                                   *x = *state;
+    DEFER(buf_fini) struct buf                     sheet = {0}, why = {0};
+    DEFER(import_bundle_fini) struct import_bundle bundle = {0};
+    DEFER(import_desk_free) struct import_desk    *desk = NULL;
+    DEFER(json_unref) json_t                      *choices = json_object();
+    struct rlimit                                  usual;
+    assert_ok(buf_add_str(&sheet, "合同编号,借款人,法院,案号\n"));
+    for (int n = 1; n <= 100000; n++)
+        assert_ok(buf_addf(&sheet, "AJ-%d,石青禾," COURT ",(2024)鲁9902民初%d号\n", n, n));
+    const struct bundled_file file = {BUNDLED_SHEET, "台账.csv", .content = buf_bytes(&sheet)};
+    const struct draft_order  order = {x->officer.id, x->officer, .choices = choices};
+    assert_ok(import_bundle_add(&bundle, file, &why));
+    assert_ok(import_desk_new(&desk));
+    DEFER(import_desk_release) struct import_draft *draft = NULL;
+    assert_ok(import_desk_hold_own(desk, &order, &bundle, &draft));
+
+    char  text[64];
+    FILE *statm = fopen("/proc/self/statm", "r");
+    assert_true(statm != NULL && fgets(text, sizeof text, statm) != NULL && fclose(statm) == 0);
+    const rlim_t in_use = strtoull(text, NULL, 10) * (rlim_t)sysconf(_SC_PAGESIZE);
+    if (in_use > (rlim_t)MB * MB) skip();
+    assert_int_equal(getrlimit(RLIMIT_AS, &usual), 0);
+    assert_int_equal(setrlimit(RLIMIT_AS, &(struct rlimit){in_use + MB, usual.rlim_max}), 0);
+    const enum gz_err e = import_desk_work_now(draft, &x->l, &why);
+    assert_int_equal(setrlimit(RLIMIT_AS, &usual), 0);
+    assert_int_equal(e, GZ_MEMORY);
+    assert_true(words_any_in(buf_bytes(&why), WORDS("内存不足")));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -299,6 +337,7 @@ int main(int argc, char **argv)
         SUED_TEST(books_may_compound_at_the_penalty_rate),
         SUED_TEST(a_note_without_a_plan_is_told_of_the_interest_day),
         SUED_TEST(a_refused_value_names_its_place_and_is_not_written),
+        SUED_TEST(a_sheet_that_exhausts_the_memory_is_told_so),
         SUED_TEST(a_case_owes_its_balance_as_previewed)};
     assert(argc > 1);
     if (!sued_prepare(argv)) return 1;
