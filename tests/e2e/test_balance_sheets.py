@@ -216,6 +216,8 @@ def check_command(bank):
     said = bank.command("submit", rows)
     check("the command asks about an unknown contract",
           said.returncode == 1 and "--new cases" in said.stdout, said)
+    check("and the page does not speak of the command's options",
+          "--new" not in bank.command("submit", rows, "--json").stdout)
     said = bank.command("submit", rows, "--new", "cases")
     assert said.returncode == 0, said
     number = bank.officer.must_send("case-imports")["imports"][0]["id"]

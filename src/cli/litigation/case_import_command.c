@@ -231,6 +231,13 @@ static void print_item(const json_t *item)
         printf("%s：%s\n", contract, json_string_value(notice));
 }
 
+static bool has_sheet_of_balances(const json_t *survey)
+{
+    JSON_EACH(sheet, json_object_get(survey, "sheets"))
+        if (strcmp(member_text(sheet, "kind"), "balances") == 0) return true;
+    return false;
+}
+
 static void print_draft(const json_t *draft)
 {
     const json_t *preview = json_object_get(draft, "preview"),
@@ -241,6 +248,8 @@ static void print_draft(const json_t *draft)
     JSON_EACH(sheet, json_object_get(survey, "sheets"))
         print_sheet(json_object_get(survey, "kinds"), sheet);
     print_reading(reading);
+    if (member_number(counts, "wrong") > 0 && has_sheet_of_balances(survey))
+        puts("首次导入的合同，请用 --new loans（尚未起诉）或 --new cases（已起诉）指定“本表内容”");
     printf("%s：新增 %lld，有变更 %lld，无变化 %lld，冲突 %lld，有误 %lld。错误 %lld 处\n",
            member_text(preview, "label"), member_number(counts, "new"),
            member_number(counts, "changed"), member_number(counts, "equal"),

@@ -192,9 +192,8 @@ static enum gz_err check_unknown_contract(struct loan_import *x, const struct lo
     if (item->borrower != NULL) return GZ_OK;
     if (!begins_with_view(item)) refuse_loan(item, "没有该合同：请核对编号，或与“贷款”表一并导入");
     else if (!is_refused(item))
-        refuse_loan(item,
-                    "系统中没有该合同：请核对编号；首次导入的，请把“本表内容”改为“贷款”"
-                    "（尚未起诉）或“案件台账”（已起诉），用命令的加 --new loans 或 --new cases");
+        refuse_loan(item, "系统中没有该合同：请核对编号；首次导入的，请把“本表内容”改为“贷款”"
+                          "（尚未起诉）或“案件台账”（已起诉）");
     item->verdict = IMPORT_WRONG;
     if (begins_with_view(item))
         item->borrower = row_view_text(item->rows.all[0], BALANCES_BORROWER);
