@@ -353,12 +353,15 @@ static enum gz_err place_legal_hold(const struct litigation_context *l, const st
 }
 
 static enum gz_err insert_new_filing(const struct litigation_context *l, const struct account *by,
-                                     struct filing *f, struct filing_package *p)
+                                     struct filing *f, struct filing_package *p, struct buf *why)
 {
     f->context = (struct filing_delivery_state){.state = FILING_READY};
     f->due_s = clock_now().s;
     f->filed_by = by->id;
-    TRY(filing_add(l->db, f));
+    const enum gz_err added = filing_add(l->db, f);
+    if (added == GZ_CONFLICT) /* Another request has taken the reference since it was chosen. */
+        return refuse(why, added, "刚刚已由他人或在另一窗口提交法院，无需再次提交：请刷新页面");
+    TRY(added);
     TRY(filing_replace_files(l->db, f, p));
     return filing_kind_of(f) == FILING_OF_SUIT ? place_legal_hold(l, by, f) : GZ_OK;
 }
@@ -424,7 +427,7 @@ static enum gz_err store_filing(const struct litigation_context *l, const struct
         TRY(check_suit_still_approved(l, approved->suit, why));
         TRY(suit_check_no_new_records(l->db, approved->suit, approved->newest_record_seq, why));
     }
-    TRY(f->id == 0 ? insert_new_filing(l, by, f, p) : replace_filing(l, by, f, p, &task));
+    TRY(f->id == 0 ? insert_new_filing(l, by, f, p, why) : replace_filing(l, by, f, p, &task));
     if (task == FILING_TASK_NONE) TRY(audit_filing_action(l, by, f, "suit_filed"));
     if (approved->suit != NULL && task == FILING_TASK_NONE) {
         TRY(changed_loan_task_close(l->db, approved->main_filing_id));
@@ -446,7 +449,7 @@ enum gz_err follow_up_filing_enqueue(const struct litigation_context *l, const s
     struct filing            *f = follow_up->f;
     struct website_filing_row first;
     enum filing_staff_task    task = FILING_TASK_NONE;
-    TRY(f->id == 0 ? insert_new_filing(l, by, f, follow_up->package)
+    TRY(f->id == 0 ? insert_new_filing(l, by, f, follow_up->package, why)
                    : replace_filing(l, by, f, follow_up->package, &task));
     TRY(refuse_if_filing_has_blocking_task(task, why));
     if (follow_up->channel == NULL) return GZ_OK;
