@@ -1,5 +1,6 @@
 #include "app/form/input_form.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "app/form/court_hour.h"
@@ -179,11 +180,32 @@ static enum gz_err parse_text_field(struct form_value *v)
     return check_line_count(v, json_array_size(v->json));
 }
 
+/* Rewrites a day as papers write it, 2026年3月1日, to 2026-03-01. Another text stays as it is. */
+static const char *normalise_typed_day(struct bytes typed, char out[FIGURES_SIZE])
+{
+    static const char *const units[] = {"年", "月", "日"};
+    uint64_t                 parts[COUNT_OF(units)];
+    struct bytes             rest = typed;
+    for (size_t i = 0; i < COUNT_OF(units); i++) {
+        const uint8_t *unit = memmem(rest.p, rest.n, units[i], strlen(units[i]));
+        const size_t   n = unit == NULL ? 0 : (size_t)(unit - rest.p);
+        const char    *digits = normalise_typed_text(bytes_slice(rest, 0, n), " ", out);
+        if (text_to_u64(bytes_str(digits + (digits[0] == '0')), INPUT_YEAR_LAST, &parts[i]) !=
+            GZ_OK)
+            return normalise_typed_text(typed, "", out);
+        rest = bytes_slice(rest, n + strlen(units[i]), rest.n);
+    }
+    if (rest.n > 0) return normalise_typed_text(typed, "", out);
+    (void)snprintf(out, FIGURES_SIZE, "%04d-%02d-%02d", (int)parts[0], (int)parts[1],
+                   (int)parts[2]);
+    return out;
+}
+
 static enum gz_err parse_date_field(struct form_value *v)
 {
     char        text[FIGURES_SIZE];
     struct date day;
-    if (!input_date_decode(bytes_str(normalise_typed_text(v->text, "", text)), &day))
+    if (!input_date_decode(bytes_str(normalise_typed_day(v->text, text)), &day))
         return form_reject_value(v, "日期格式有误：应为 2026-03-01，年份在 1990 至 2099 之间");
     v->number = date_to_days(day);
     if (v->field->type == TYPED_DAY && v->number > date_to_days(v->form->today))
@@ -209,6 +231,7 @@ static enum gz_err parse_money_field(struct form_value *v)
 {
     char         text[FIGURES_SIZE];
     struct money amount = {0};
+    if (bytes_ends(v->text, BYTES_LIT("元"))) v->text.n -= strlen("元");
     bool fits = input_money_decode(bytes_str(normalise_typed_text(v->text, ", ", text)), &amount);
     for (const char *c = normalise_typed_text(v->text, "", text); *c != 0; c++)
         if ((*c == ',' || *c == ' ') && count_digits(c + 1) > 0) fits &= count_digits(c + 1) >= 3;
