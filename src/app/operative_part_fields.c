@@ -79,7 +79,7 @@ static const struct operative_part_field fields[] = {
               "300000 月利率3‰上浮50%，或 利息 合同 合同 5.4%。")},
     {MEMBER(CHOICE, interest_end),
      FORM(INTEREST, "runs_until", "后续利息计至", OPTIONAL,
-          .hint = "文书未写明的，计至实际清偿之日。"),
+          .hint = "有后续利息的须选择。文书未写明的，计至实际清偿之日。"),
      interest_end_labels},
     {MEMBER(DAY, interest_until),
      FORM(INTEREST, "runs_until_day", "指定日期", TYPED_ANY_DAY, OPTIONAL)},

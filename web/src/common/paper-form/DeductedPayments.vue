@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { computed, reactive, useId, watch } from 'vue'
+import { computed, inject, onUnmounted, reactive, ref, useId, watch, watchEffect } from 'vue'
 import type { components } from '../../api/bank'
 import FormField from '../../bank/ui/FormField.vue'
 import { askedFields, type Values } from '../../bank/ui/types'
+import { BLANKS_AT_END } from './paper-check'
 
 /** Asks which payments a paper has deducted. Only a judge's own findings are preselected. */
 const props = defineProps<{ question: components['schemas']['DeductionQuestion'] }>()
@@ -16,6 +17,11 @@ watch(
   () => props.question.fields.forEach(({ key, known = '' }) => (values[key] = known)),
   { immediate: true },
 )
+const blanks = inject(BLANKS_AT_END, ref([]))
+watchEffect(() => {
+  blanks.value = fields.value.filter(({ key, optional }) => !optional && !values[key]?.trim())
+})
+onUnmounted(() => (blanks.value = []))
 const answers = (): Values => ({
   ...props.question.with,
   ...Object.fromEntries(fields.value.map(({ key }) => [key, values[key] ?? ''])),
@@ -31,6 +37,7 @@ defineExpose({ answers })
       :id="id + field.key"
       :key="field.key"
       v-model="values[field.key]!"
+      :data-key="field.key"
       :field="field"
     />
   </div>

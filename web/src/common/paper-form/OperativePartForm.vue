@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { computed, nextTick, onMounted, reactive, ref, useId } from 'vue'
+import { computed, nextTick, onMounted, provide, reactive, ref, useId } from 'vue'
 import { askedFields, type Field, type Values } from '../../bank/ui/types'
 import { formatYuan } from '../format'
 import { useKeyboardShortcuts } from '../keyboard'
 import StatusBadge from '../StatusBadge.vue'
 import { areDaysAccepted } from '../typed-day'
 import MarkedOrders from './MarkedOrders.vue'
-import { usePaperCheck, type CheckValues, type PaperForm } from './paper-check'
+import { BLANKS_AT_END, usePaperCheck, type CheckValues, type PaperForm } from './paper-check'
 import PaperFormField from './PaperFormField.vue'
 import PaperPages, { type OrdersPosition } from './PaperPages.vue'
 import ValueSummary from './ValueSummary.vue'
@@ -93,6 +93,9 @@ const missing = computed(() => fields.value.filter((field) => isRequired(field) 
 const unanswered = computed(() =>
   [...sentences.value, ...missing.value, ...doubts.value].filter(isBlank),
 )
+const blanksAtEnd = ref<{ key: string }[]>([])
+provide(BLANKS_AT_END, blanksAtEnd)
+const toFill = computed(() => [...unanswered.value, ...blanksAtEnd.value])
 
 /** A blank sum is unknown. One click says that the paper awards none of these.
  * It is not about the principal, nor about a limit, for which 0 means none at all. */
@@ -287,8 +290,8 @@ defineExpose({ isEdited })
         <el-button v-if="!isInSeries || isEdited" text @click="cancel">{{
           isInSeries ? '放弃修改' : '取消'
         }}</el-button>
-        <el-button v-if="unanswered[0]" link type="primary" @click="focusOn(unanswered[0].key)"
-          >还有 {{ unanswered.length }} 项待填写</el-button
+        <el-button v-if="toFill[0]" link type="primary" @click="focusOn(toFill[0].key)"
+          >还有 {{ toFill.length }} 项待填写</el-button
         >
       </div>
     </form>

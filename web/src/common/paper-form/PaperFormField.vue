@@ -30,9 +30,11 @@ const isFromPaper = computed(() => ['read', 'silent'].includes(props.reading?.st
 const needsNoHint = computed(
   () => isFromPaper.value && value.value && !(props.field.key === 'runs' && props.ledgerRate),
 )
+/** Whether these may stay empty depends on the other answers, so they are never marked 选填. */
+const mayBeDemanded = computed(() => ['periods', 'days', 'runs_until'].includes(props.field.key))
 const shownField = computed(() => ({
   ...props.field,
-  optional: props.field.optional && !isFromPaper.value && !isPeriods.value && !isDays.value,
+  optional: props.field.optional && !isFromPaper.value && !mayBeDemanded.value,
   hint: isPeriods.value || needsNoHint.value ? undefined : props.field.hint,
 }))
 </script>

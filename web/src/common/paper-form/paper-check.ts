@@ -1,10 +1,12 @@
-import { ref, shallowRef, watch, type Ref } from 'vue'
+import { ref, shallowRef, watch, type InjectionKey, type Ref } from 'vue'
 import type { components } from '../../api/court'
 import type { Values } from '../../bank/ui/types'
 
 export type PaperForm = components['schemas']['PaperForm']
 /** Holds the form's values against the paper, and stores nothing. */
 export type CheckValues = (answers: Values) => Promise<{ paper_form?: PaperForm }>
+/** A question at the form's end tells the form here which of its fields are still blank. */
+export const BLANKS_AT_END: InjectionKey<Ref<{ key: string }[]>> = Symbol()
 const TYPING_PAUSE_MS = 300
 
 interface PaperCheck {
