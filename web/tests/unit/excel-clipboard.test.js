@@ -20,7 +20,7 @@ const FIELDS = [
   { key: 'room', label: '法庭', optional: true },
 ]
 const NAMES = ['唐雨', '邵峰', '纪南星', '石青禾', '甘霖', '乐清和', '郑海峰', '吴桂芳']
-const ODD = { until: ['待定', '2027/2/30', '2027/13/1'], time: ['9:30-10:00', '上午', '另行通知'] }
+const ODD = { until: ['待定', '2027/2/30', '2027/13/1'], time: ['9:30或10:00', '上午', '另行通知'] }
 
 const randomOf = (seed) => {
   let state = seed * 7919

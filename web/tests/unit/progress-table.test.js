@@ -105,6 +105,16 @@ describe('cells', () => {
     '%s is none',
     (text) => expect(readDay(text, TODAY)).toBeUndefined(),
   )
+  test.each([
+    ['2027年2月24日（星期三）9时30分', '9:30'],
+    ['2027年2月24日 周三 下午2:30至4:00', '14:30'],
+    ['2027-02-24 14:30-16:00', '14:30'],
+    ['2027年2月24日（星期三）', undefined],
+  ])('%s begins at %s', (text, time) =>
+    expect(readDay(text, TODAY)).toMatchObject({ day: '2027-02-24', time }),
+  )
+  test('a weekday that contradicts the day is refused', () =>
+    expect(readDay('2027年2月24日（星期四）9时30分', TODAY)).toBeUndefined())
   test('a day without a year gets the nearest one, and says so', () =>
     expect(readDay('12月28日', TODAY)).toMatchObject({ day: '2026-12-28', isYearAssumed: true }))
   test.each([
@@ -260,12 +270,38 @@ describe('a pasted list', () => {
     expect(table.rows[0].refusal).toBe('“送达方式”没有“电子送达失败”这一选项：请选择')
   })
   test('without headings too, one odd hour leaves the other cells their meaning', () => {
-    const hours = ['9:00', '9:30-10:00', '14:30']
+    const hours = ['9:00', '另行通知', '14:30']
     const table = paste(
       'hearing',
       hours.map((hour, i) => [number(i), hour]),
     )
     expect(shown(table, 'time')).toEqual(hours.map((hour, i) => `S${i} ${hour}`))
+  })
+  test('a row whose unused cell says no is left out, until the officer ticks it', () => {
+    const table = paste('served', [
+      ['案号', '受送达人', '送达方式', '送达日期', '送达结果', '是否签收', '是否公告'],
+      [number(0), '唐雨', '电子送达', '2027-1-8', '失败', '', '否'],
+      [number(1), '唐雨晴', '邮寄', '2027-1-8', '邮件被退回', '', '否'],
+      [number(1), '邵峰', '邮寄', '2027-1-8', '', '否', '否'],
+      [number(2), '王伟', '邮寄', '2027-1-8', '成功', '是', '否'],
+      [number(3), '邵峰', '邮寄', '2027-1-8', '未送达', '', '否'],
+    ])
+    const [first] = table.rows
+    expect(shown(table)).toEqual(['王伟0'])
+    expect(table.denialOf(first)).toBe('“送达结果”为“失败”')
+    table.toggleAll()
+    table.toggleAll()
+    expect(shown(table)).toEqual(['王伟0'])
+    table.tick(first, true)
+    expect(shown(table, 'on')).toEqual(['唐雨0 2027-01-08', '王伟0 2027-01-08'])
+  })
+  test('a later step that has not happened denies nothing', () => {
+    const table = paste('fee_due', [
+      ['案号', '受理费', '状态'],
+      [number(0), '2300', '未缴费'],
+      [number(1), '2300', '未送达被告'],
+    ])
+    expect(shown(table)).toEqual(['S0', 'S1'])
   })
   test('two different hours of one line are refused', async () => {
     const table = paste('hearing', [

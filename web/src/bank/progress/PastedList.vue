@@ -9,6 +9,9 @@ const id = useId()
 const fields = props.table.columns.filter(({ kind }) => kind !== 'file')
 const open = computed(() => list.value.lines.filter((line) => line.why || line.candidates))
 const matched = computed(() => list.value.lines.filter((line) => line.rows.length).length)
+const denied = computed(
+  () => list.value.lines.filter((line) => line.rows.length && line.denial).length,
+)
 const chosen = (event: Event) => (event.target as HTMLSelectElement).value
 const chooseField = (column: number, key: string) => {
   for (const [other, { field }] of list.value.columns.entries())
@@ -28,6 +31,9 @@ const chooseField = (column: number, key: string) => {
     <template v-else-if="list.lines.length">
       <p role="status">
         清单 {{ list.lines.length }} 行，已对应 {{ matched }} 行。
+        <span v-if="denied" class="soon"
+          >其中 {{ denied }} 行写有失败、退回等结果，不自动勾选。</span
+        >
         <span v-if="list.isYearAssumed" class="soon"
           >未写年份的日期按距今最近的年份填入，请核对。</span
         >

@@ -98,6 +98,10 @@ const typeText = (field: Field, event: Event) => {
           <option v-for="thing in thingNames" :key="thing" :value="thing" />
         </datalist>
         <p v-if="match.skipped" class="note">{{ match.skipped }}</p>
+        <p v-else-if="isOpen(row) && table.denialOf(row)" class="note soon">
+          清单中<span translate="no">{{ table.denialOf(row) }}</span
+          >：确需登记的，请勾选本行
+        </p>
         <p v-else-if="row.remark && !row.saved" class="note soon">{{ row.remark }}</p>
       </th>
       <td v-if="!row.act" :colspan="cells.length || 1" class="soft">{{ row.not }}</td>

@@ -37,7 +37,7 @@ const narrow = (text: string) => text.normalize('NFKC').replace(/\s/g, '')
 const twoDigits = (n: string | number) => String(n).padStart(2, '0')
 
 /** An hour of one digit stays so, because the server knows that no court sits at 2:30 at night. */
-export const readTime = (text: string): string | undefined => {
+const readOneTime = (text: string): string | undefined => {
   const [, half, hour, minutes] =
     /^(上午|下午)?(\d{1,2})(?::(?=\d\d)|[时点])(\d{1,2}|半)?(?:分|:\d\d)?整?$/.exec(narrow(text)) ??
     []
@@ -45,6 +45,19 @@ export const readTime = (text: string): string | undefined => {
   const ofDay = half === '下午' && Number(hour) < 12 ? Number(hour) + 12 : hour
   return `${half ? twoDigits(ofDay) : hour}:${twoDigits(minutes === '半' ? 30 : (minutes ?? 0))}`
 }
+
+/** A court's list may also give a hearing's end, as in 14:30-16:00. */
+export const readTime = (text: string): string | undefined => {
+  const times = narrow(text)
+    .split(/[-~—–至到]/)
+    .map(readOneTime)
+  return times.length <= 2 && times.every(Boolean) ? times[0] : undefined
+}
+
+const WEEKDAY = /^\s*\(?(?:星期|周)([日天一二三四五六])\)?\s*/
+/** A weekday that is not the day's own shows that one of the two is wrong. */
+const fallsOn = (day: string, weekday?: string) =>
+  !weekday || '日一二三四五六'[new Date(day).getUTCDay()] === weekday.replace('天', '日')
 
 export interface ReadDay {
   day: string
@@ -59,13 +72,15 @@ const HALF_YEAR_DAYS = 183
 export const readDay = (text: string, today: string): ReadDay | undefined => {
   const written = splitDay(text)
   if (!written) return undefined
-  const { year, rest } = written
+  const { year } = written
+  const [, weekday] = WEEKDAY.exec(written.rest) ?? []
+  const rest = written.rest.replace(WEEKDAY, '')
   const years = year ? [year] : [-1, 0, 1].map((by) => String(Number(today.slice(0, 4)) + by))
   const day = years
     .flatMap((one) => existingDay({ ...written, year: one }) ?? [])
     .find((one) => year || Math.abs(daysBetween(today, one)) <= HALF_YEAR_DAYS)
   const time = rest ? readTime(rest) : undefined
-  if (!day || (rest && !time)) return undefined
+  if (!day || !fallsOn(day, weekday) || (rest && !time)) return undefined
   return { day, time: /^0?0:00$/.test(time ?? '') ? undefined : time, isYearAssumed: !year }
 }
 
@@ -113,7 +128,11 @@ export const readValue = (field: Field, cell: string, today: string): string => 
 /** Says why a value cannot be sent, or returns ''. The server judges numbers, sums and people. */
 export const describeUnreadValue = (field: Field, value: string, today: string): string => {
   if (!value || field.key === 'party') return ''
-  if (field.kind === 'date') return readDay(value, today) ? '' : describeUnreadDay(value)
+  if (field.kind === 'date') {
+    if (readDay(value, today)) return ''
+    const hasWeekday = WEEKDAY.test(splitDay(value)?.rest ?? '')
+    return hasWeekday ? '无法识别，或与星期不符：请核对' : describeUnreadDay(value)
+  }
   if (field.key === 'time') return readTime(value) ? '' : '请只填开始的时间，如 09:30'
   const isChoice = field.kind !== 'choice' || readChoice(field.choices ?? [], value)
   return isChoice ? '' : `没有“${value}”这一选项：请选择`

@@ -42,6 +42,8 @@ export interface ListLine {
   values: Values
   /** The value above each blank. Excel copies a merged cell's value only into its first line. */
   above: Values
+  /** Quotes a cell that fills no field, and says that the step has failed. */
+  denial?: string
   rows: Row[]
   /** Why the line has found no row by itself, and the rows among which the officer may choose. */
   why?: string
@@ -309,6 +311,39 @@ const readValues = (q: ListQuestion, columns: ListColumn[], cells: string[]): Va
   return kindInHeading ? { fee_kind: kindInHeading, ...values } : values
 }
 
+const FAILURE =
+  /失败|[不未]成功|退回|退件|拒[收签绝]|查无|无人(?!机)|无法|未能|未果|不予|取消|作废|无效/
+/** The words for each step's own success. A fee notice is no less received for being 未缴费. */
+const SERVICE = '送达|送到|签收|妥投|投递|收到|领取'
+const SUCCESS: Record<string, string> = {
+  accepted: '立案|受理',
+  served: SERVICE,
+  decision_served: SERVICE,
+  hearing: '排期',
+  decided: '判决|宣判',
+  effective: '生效',
+  preserved: '查封|冻结|保全|续行|续封|续冻',
+  released: '解除|解封|解冻',
+  enforcement: '申请|提交|受理',
+  enforcement_numbered: '立案|受理',
+  measure: '采取',
+  measure_lifted: '解除',
+}
+const saysNo = (event: string, heading: string, cell: string): boolean => {
+  const success = `(${[SUCCESS[event] ?? [], '成功'].flat().join('|')})`
+  if (/^(否|未|无|[×✗N])$/i.test(cell))
+    return RegExp(`^(是否已?|已)${success}+$|${success}(与否|结果|状态|情况)$|^结果$`).test(heading)
+  return FAILURE.test(cell) || RegExp(`(未|没有|待)${success}`).test(cell)
+}
+const findDenial = (q: ListQuestion, columns: ListColumn[], cells: string[]) => {
+  const denies = ({ title, field, finds }: ListColumn, i: number) =>
+    (!field || field === 'reason') &&
+    finds !== 'thing' &&
+    saysNo(q.event, normalise(title), cells[i] ?? '')
+  const at = columns.findIndex(denies)
+  return at < 0 ? undefined : `“${columns[at]!.title}”为“${cells[at]}”`
+}
+
 type ReadLine = Omit<ListLine, keyof Found> & { cells: string[] }
 /** `body` has each line's index in the pasted text, and its cells. */
 const readLines = (q: ListQuestion, columns: ListColumn[], body: [number, string[]][]) => {
@@ -320,7 +355,8 @@ const readLines = (q: ListQuestion, columns: ListColumn[], body: [number, string
     const above = Object.fromEntries(Object.entries(last).filter(([key]) => !own[key]))
     Object.assign(last, own)
     const text = cells.filter(Boolean).join(' ')
-    return { number: index + 1, text, cells, values: { ...blanks, ...own }, above }
+    const denial = findDenial(q, columns, cells)
+    return { number: index + 1, text, cells, denial, values: { ...blanks, ...own }, above }
   })
 }
 

@@ -52,8 +52,12 @@ export const describeRow = (row: ServedRow): string =>
     .filter(Boolean)
     .join(' ')
 
-/** Such a field answers a doubt of the server's, so it is asked only after a refusal. */
-const isQuestion = ({ key, kind }: Field) => key.endsWith('_reason') && kind !== 'choice'
+/**
+ * Such a field answers a doubt of the server's, so it is asked only after a refusal. The court is the
+ * one to which a suit has moved.
+ */
+const isQuestion = ({ key, kind }: Field) =>
+  key === 'court' || (key.endsWith('_reason') && kind !== 'choice')
 /** Numbers, sums and people differ in every suit. A shared file would name other customers in a loan. */
 const mayBeShared = ({ kind, key }: Field) =>
   kind === 'date' ||
@@ -213,8 +217,10 @@ export const createProgressTable = (
   const hasInput = (row: ProgressRow) =>
     !!lineOf(row) || !!row.paper || Object.values(row.typed).some(Boolean)
   const isSkipped = (row: ProgressRow) => !!matchOf(row).skipped
+  /** Only its own tick enters a row whose line says that the step has failed. */
+  const denialOf = (row: ProgressRow) => lineOf(row)?.denial
   const isMeant = (row: ProgressRow) =>
-    isOpen(row) && !isSkipped(row) && (!isSelective.value || hasInput(row))
+    isOpen(row) && !isSkipped(row) && !denialOf(row) && (!isSelective.value || hasInput(row))
   const isTicked = (row: ProgressRow) => isOpen(row) && (row.tick ?? (isMeant(row) && !row.remark))
   const ticked = computed(() => rows.filter(isTicked))
   const hasAllTicked = computed(() => !!ticked.value.length && rows.filter(isMeant).every(isTicked))
@@ -469,6 +475,7 @@ export const createProgressTable = (
     sending,
     isTicked,
     isSkipped,
+    denialOf,
     matchOf,
     pickOf,
     isFinished,
