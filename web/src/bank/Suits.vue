@@ -109,6 +109,9 @@ const choose = (some: Row[], isChosen: boolean) => {
   if (!drafting.isRunning) drafting.results = []
   robots.clearOutcome()
 }
+const listedSuits = computed(() =>
+  listed.value.filter((row) => !row.loan && row.view && hasPermission('suit.assign')),
+)
 const clearChoice = () => (chosen.value = new Set())
 const isReadyToFile = ({ filing }: Row) => filing?.stage === 'ready' && !filing.is_changed
 const toFile = computed(() =>
@@ -326,12 +329,14 @@ const unscreened = computed(() =>
     v-if="!progress"
     :chosen="chosenRows"
     :hidden="chosenRows.length - chosenListed.length"
+    :listed-suits="listedSuits.length"
     :is-in-filing-tab="view.key === 'filing'"
     :robots="robots"
     @collect="collect(chosenRows)"
     @draft="draft"
     @progress="openProgress"
     @changed="reload"
+    @choose-suits="choose(listedSuits, true)"
     @clear="clearChoice"
   />
 </template>

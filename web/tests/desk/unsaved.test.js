@@ -110,6 +110,15 @@ test("a memo and an open form stay with their case, until they're saved or cance
   await holds(desk(yu).getByLabel('时间'), '')
 })
 
+test("the header's box of 全部 leads to the suits too", async () => {
+  await yu.goto(`${BANK}/suits?view=all`)
+  await yu.getByLabel('全选当前列出的可起草的贷款').check()
+  await checkPage(yu, 'all-loans-chosen')
+  await yu.getByRole('button', { name: '改选列出的 3 件案件' }).click()
+  await yu.getByRole('button', { name: '登记进展' }).waitFor()
+  assert.ok(await yu.getByLabel('全选当前列出的案件').isChecked())
+})
+
 test('a pasted list stays in its table', async () => {
   const line = `${heard.no} ${day(-30)}`
   await yu.goto(`${BANK}/suits?view=all`)

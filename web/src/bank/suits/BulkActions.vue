@@ -29,11 +29,12 @@ import {
 
 /**
  * The bar with bulk actions for the chosen loans or suits, and afterwards their results. `hidden`
- * counts the chosen rows that the filter hides.
+ * counts the chosen rows that the filter hides, and `listedSuits` the suits that could be chosen.
  */
 const props = defineProps<{
   chosen: SuitListRow[]
   hidden: number
+  listedSuits: number
   isInFilingTab: boolean
   robots: RobotCollectionRequest
 }>()
@@ -42,6 +43,7 @@ const emit = defineEmits<{
   collect: []
   progress: [step: ProgressStep]
   changed: []
+  chooseSuits: []
   clear: []
 }>()
 
@@ -185,6 +187,9 @@ const clearDraftingResults = () => (drafting.results = [])
     <span v-else class="note">起草通知每次最多 {{ MAX_LOANS_PER_LINK }} 件</span>
     <el-button v-if="mayStartCollection" :loading="robots.isSending.value" @click="emit('collect')"
       >发起机器人采集</el-button
+    >
+    <el-button v-if="listedSuits" text @click="emit('chooseSuits')"
+      >改选列出的 {{ listedSuits }} 件案件</el-button
     >
     <el-button text @click="emit('clear')">取消选择</el-button>
   </section>

@@ -67,10 +67,16 @@ const { first, shown, before, after } = useVirtualScroll(
 
 const mayChoose = (row: Row) => !!row.view && hasPermission(row.loan ? 'suit.draft' : 'suit.assign')
 const choose = (row: Row) => mayChoose(row) && emit('choose', [row], !props.chosen.has(row.key))
-const isOfLoans = computed(() => hasPermission('suit.draft') && props.rows.some((row) => row.loan))
 const maySue = ({ loan }: Row) => !!loan && (loan.result !== 'stop' || loan.may_declare_due)
+/** Loans and suits are never chosen together. The header's box takes suits once one is chosen. */
+const isOfLoans = computed(
+  () =>
+    hasPermission('suit.draft') &&
+    props.rows.some(maySue) &&
+    !props.rows.some((row) => !row.loan && props.chosen.has(row.key)),
+)
 const choosable = computed(() =>
-  props.rows.filter((row) => (isOfLoans.value ? maySue(row) : mayChoose(row))),
+  props.rows.filter((row) => (isOfLoans.value ? maySue(row) : !row.loan && mayChoose(row))),
 )
 const hasAll = computed(() => choosable.value.every((row) => props.chosen.has(row.key)))
 const toggle = (row: Row) => (open.value = open.value === row.key ? undefined : row.key)
