@@ -86,9 +86,9 @@ enum daily_todo_staff_role { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
     X(MOTION, "motion", DAY_OFFICER, "件案件的申请尚未提交法院",                                   \
       "请在期限内提交，以法院收件为准。", "继续办理", "一份申请尚未提交法院。", "继续办理",        \
       PLACE_PROGRESS, NULL, "申请")                                                                \
-    X(STATUS_REVIEW, "status_review", DAY_REVIEWER, "笔贷款的转让或核销待复核",                    \
-      "复核同意前，该笔贷款照常催收和起诉。", "复核", "债权转让或核销待复核。", "复核",            \
-      PLACE_PAGE, "/review", "贷款状态")                                                           \
+    X(STATUS_REVIEW, "status_review", DAY_REVIEWER, "笔贷款的账面余额、转让或核销待复核",          \
+      "复核同意前，该笔贷款照常催收和起诉。", "复核", "账面余额、债权转让或核销待复核。", "复核",  \
+      PLACE_PAGE, "/review", "余额或转让核销")                                                     \
     X(PARTY_UNCLEAR, "party_unclear", DAY_OFFICER, "笔贷款的记录无法确定当事人",                   \
       "请指明是哪位当事人，否则该记录不用于计算期限。", "指明当事人",                              \
       "记录所写的姓名对应多人，或证件号码不符。", "指明当事人", PLACE_LOAN, NULL, "当事人不明")    \

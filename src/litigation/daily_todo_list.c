@@ -147,7 +147,8 @@ struct daily_todo_group daily_todo_make_task_for_suit(const struct suit_todo_inp
                           : kind == DAY_HAND_IN ? suit->approved_on
                                                 : suit->drafted_on;
     if (kind == DAY_MOTION_REVIEW) t.waiting_since = suit->motion_review_on;
-    if (kind == DAY_LACKING) t.waiting_since = suit->lacking_since;
+    /* A file may be imported weeks after its balances' day, and only that day is known. */
+    if (kind == DAY_LACKING) t.waiting_since = (struct date){0};
     if (kind == DAY_MOTION) t.waiting_since = suit->motion_work_on;
     return t;
 }

@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """Each verdict on a later balance reaches the preview, the debt, the drafts and the tasks: for an
 imported loan, a pushed one and an imported case. All people are invented."""
+import io
+import zipfile
 from datetime import date
 
 from support.bank.monthly_bank import BORROWER, CASES, LOANS, scans_of
@@ -17,6 +19,7 @@ from support.bank.reconciling_bank import (
 from support.consortium import Checks, Consortium
 from support.evidence_client import Api
 from support.suits.operative_forms import OfficerForm
+from support.suits.settlements import pdf_text
 from support.year.simulation import set_simulated_date
 
 check = Checks()
@@ -93,7 +96,9 @@ def check_suits(bank):
     summary = bank.officer.must_send(f"suits/{bank.suit(LATE)}/timeline")["summary"]
     check("the page says so", {"name": "账面未见全部回款", "says": "2026年11月30日"}
           in summary["doubts"], summary)
-    check("a fall is told as a payment", "归还了" in bank.amendment(FELL))
+    text = bank.amendment(FELL)
+    check("a fall is told as a payment, whose day nobody knows",
+          "被告已归还部分欠款" in text and "起诉后" not in text, text)
     check("interest that has only stopped is not", "归还" not in str(bank.page(STILL).get("now")))
 
 
@@ -172,6 +177,26 @@ def check_lump_of_interest(bank):
           ["后续复利" in str(one) for one in doubts] == [True, False], doubts)
 
 
+def check_typed_balance(bank):
+    bank.officer.must_send(f"loans/{bank.loan_id('HT-30')}/events", {
+        "act": "add", "what": "loan.balance", "note_no": "JJ-HT-30", "occurred_at": NOVEMBER,
+        "balance": "140000", "balance.interest": "0", "interest_complete": "是"})
+    [task] = [one for one in bank.tasks(bank.reviewer) if one["code"] == "status_review"]
+    check("the review of a typed balance is named so, and waits since it was typed",
+          "余额" in task["kind"] and task["since"] >= str(NEXT_MONTH), task)
+
+
+def check_maturity_on_sunday(bank):
+    row = loan("HT-30", OCTOBER, "150000", "7875", 到期日="2026-03-01", 合同到期日="2026-03-01")
+    bank.carry_out(LOANS, [row], scans_of(["HT-30"]))
+    package = bank.officer.must_send(f"suits/{bank.draft('HT-30')['reference']}/archive",
+                                     {"act": "archive"})
+    with zipfile.ZipFile(io.BytesIO(package)) as files:
+        text = next(pdf_text(files.read(name)) for name in files.namelist() if "起诉状" in name)
+    check("the complaint says why the loan fell due a day after its term",
+          "到期日为2026年3月1日，因休息日或宽限期顺延至2026年3月2日" in "".join(text.split()), text)
+
+
 def main():
     set_simulated_date(TODAY)
     with Consortium() as chain:
@@ -179,7 +204,8 @@ def main():
         sue(bank)
         bank.go_to(NEXT_MONTH)
         for step in (import_november, check_suits, check_cured_suit, check_cases,
-                     check_small_payment, check_judged_principal, check_lump_of_interest):
+                     check_small_payment, check_judged_principal, check_lump_of_interest,
+                     check_maturity_on_sunday, check_typed_balance):
             step(bank)
     check.finish()
 

@@ -60,6 +60,8 @@ def check_notes(bank):
           (lacking(preview), bank.asked(), bank.marked()) == ([WRONG], [WRONG], []),
           (lacking(preview), bank.asked(), bank.marked()))
     says = [one["says"] for one in bank.tasks() if one["code"] == "lacking"]
+    since = [one.get("since") for one in bank.tasks() if one["code"] == "lacking"]
+    check("the task has not been waiting since the balances' day", since == [None], since)
     check("the task's words fit a refused row too", "没有新的余额" in str(says), says)
 
 

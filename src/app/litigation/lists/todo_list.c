@@ -397,7 +397,7 @@ static enum gz_err add_todo_arising_from_docket(struct todo_list                
     return assign_and_append_deadline_todo(l, &r);
 }
 
-/* Adds the task of reviewing a request to record the loan's sale or write-off. Any reviewer with
+/* Adds the task of reviewing a typed balance, a sale or a write-off. Any reviewer with
  * access to the loan may answer it. */
 static enum gz_err add_sale_or_write_off_review_todo(struct todo_list                 *l,
                                                      const struct loan_deadlines_view *loan)
