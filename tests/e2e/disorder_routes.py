@@ -9,7 +9,8 @@ from disorder_appeals import number_of
 from disorder_imports import ImportHands
 from disorder_lives import (DECIDED, EFFECTIVE, MEDIATED, PAY_BY, RIGHT, SERVED, START, Life, noise,
                             step)
-from suit_year_court import FEE_DAYS
+from suit_facts import COURTS
+from suit_year_court import CODES, FEE_DAYS
 from suit_year_loan import half_fee, yuan
 from suit_year_staff import REASON
 
@@ -85,7 +86,8 @@ class RouteChoosingHands(ImportHands):
             self.hand_in(life, one)
             self.take_back(life, replace(one, about="hand_in"))
         self.hand_in(life, one)
-        self.enter(life, one, "accepted", case_no=number_of(life, "02民初"), way="simple")
+        code = CODES[COURTS[life.loan.sub_branch]].removeprefix("鲁99")
+        self.enter(life, one, "accepted", case_no=number_of(life, f"{code}民初"), way="simple")
         self.enter(life, one, "fee_due", until=str(one.on + days(FEE_DAYS)))
 
     def hand_in(self, life, one):

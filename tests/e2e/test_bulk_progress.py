@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 
 from support.bank.case_commands import PASSWORDS
-from support.bank.filing_bank import FilingBank
+from support.bank.filing_bank import COURTS, FilingBank
 from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
 from support.consortium import Checks, Consortium, free_ports
 from support.court.judgment_files import make_court_pdf
@@ -237,8 +237,18 @@ def check_judgment_of_other_loan(bank):
           warnings)
 
 
+def check_filed_at_once(bank, suits):
+    def file(_):
+        return bank.officer.must_send("filings/site", {"references": suits})["refused"]
+    with ThreadPoolExecutor(3) as pool:
+        refused = [one["why"] for some in pool.map(file, range(3)) for one in some]
+    check("who files a suit at the same time as a colleague is told so",
+          not any("同一位置" in why for why in refused), refused)
+
+
 def check_online(bank):
-    reported, silent, unfiled = bank.draft_and_approve_all()[:3]
+    reported, silent, unfiled, *others = bank.draft_and_approve_all()
+    check_filed_at_once(bank, others[:4])
     for suit in reported, silent:
         bank.ask("yu", "file", suit)
         bank.wait_for_filing_state(suit, "filed")
@@ -250,13 +260,17 @@ def check_online(bank):
           == [f"法院已告知：{TODAY}", None, "尚未提交法院", "案件不存在，或属于其他支行"]
           and ["act" in row for row in rows] == [True, True, False, False], rows)
     hearing, = bank.rows("hearing", reported)
-    answers = [bank.save(rows[1], on=TODAY, case_no="（2026）鲁9902民初9002号"),
+    own, *others = sorted(COURTS, key=lambda court: court["name"] != rows[1]["court"])
+    said = bank.save(rows[1], on=TODAY, case_no=f"（2026）{others[0]['code']}民初9002号")[1]
+    check("the platform's list tells another court's number", others[0]["name"] in str(said), said)
+    number = f"（2026）{own['code']}民初9002号"
+    answers = [bank.save(rows[1], on=TODAY, case_no=number),
                bank.save(hearing, on=TODAY, until="2027-03-03")]
     listed = until(lambda: bank.officer.must_send("hearings")["hearings"],
                    lambda all_: any(one["suit"] == reported for one in all_))
     check("what it has not reported is entered as for any suit",
           listed and [status for status, _ in answers] == [200, 200]
-          and bank.rows("hearing", silent)[0]["case_no"] == "（2026）鲁9902民初9002号", answers)
+          and bank.rows("hearing", silent)[0]["case_no"] == number, answers)
 
 
 def main():

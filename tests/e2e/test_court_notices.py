@@ -4,10 +4,12 @@ a delivery whose papers find their cases. All people are invented."""
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 
-from support.bank.ledger_bank import ENFORCED, PENDING, LedgerBank, case
+from support.bank.ledger_bank import ENFORCED, JUDGED, PENDING, LedgerBank, case
 from support.bank.staff_forms import fee_item, progress_entry
 from support.consortium import Checks, Consortium
 from support.documents import court_notices as notices
+from support.suits import motions
+from support.suits.settlements import pdf_text
 from support.waiting import settle
 from support.year.simulation import set_simulated_date
 
@@ -241,6 +243,72 @@ def check_numbers(bank, tang, again, shao, wu, far, enforced):
     check("of two requests at one time, one is refused", said.count("") == 1, said)
 
 
+def check_transfer(bank, numbered, unnumbered, in_jinan, reversed_news):
+    other, far = "澜屿县人民法院", "（2026）鲁9921民初7{}号".format
+
+    def paper(title, n):
+        return notices.notice(title, far(n), notices.cause(["石青禾"]), court=other)
+
+    def place(suit):
+        row = bank.listed(suit)
+        return row["court"], row["case_number"]
+
+    said = [refusal(bank, numbered, "accepted", case_no=far(1)),
+            refusal(bank, unnumbered, "accepted", case_no=far(2), proof=paper("受理案件通知书", 2)),
+            refusal(bank, in_jinan, "accepted", case_no="（2026）鲁0112民初73号")]
+    check("an earlier number, a notice and a known code each tell of another court",
+          all("受移送法院" in one for one in said)
+          and other in said[1] and "历城区" in said[2], said)
+    check("its own code does not",
+          not refusal(bank, in_jinan, "accepted", case_no="（2026）鲁0102民初73号"))
+    enter(bank, unnumbered, "accepted", case_no=far(2))
+    judgment = paper("民事判决书", 2)
+    said = [refusal(bank, unnumbered, "hearing", until="2027-02-01", proof=paper("传票", 2)),
+            refusal(bank, unnumbered, "decided", proof=judgment, paper_reason="已移送"),
+            refusal(bank, numbered, "decided", proof=paper("民事判决书", 1))]
+    check("that court's summons and judgment ask for the transfer",
+          all("受移送法院" in one and other in one for one in said), said)
+    said = [refusal(bank, numbered, "accepted", court=other),
+            refusal(bank, numbered, "accepted", court="澜屿", case_no=far(1)),
+            refusal(bank, numbered, "accepted", court="白鹭县人民法院", case_no=far(1),
+                    proof=paper("受理案件通知书", 1))]
+    check("a transfer needs a number, and a whole name that is the notice's",
+          "案号" in said[0] and "全称" in said[1] and other in said[2], said)
+    enter(bank, unnumbered, "accepted", case_no=far(2), court=other)
+    check("the judgment is then taken", not refusal(bank, unnumbered, "decided", proof=judgment))
+    entered = bank.officer.must_send(f"suits/{unnumbered}/days")["entered"]
+    check("the list and the page name the new court, and the filing keeps the first",
+          place(unnumbered) == (other, far(2))
+          and bank.officer.must_send(f"suits/{unnumbered}")["court"] == other
+          and [notices.COURT in str(one) for one in entered if one["title"] == "已在窗口起诉"]
+          == [True], (place(unnumbered), entered))
+
+    enter(bank, reversed_news, "accepted", case_no=far(4), court=other)
+    enter(bank, reversed_news, "accepted", case_no=number(74), on="2026-12-10")
+    check("late news from the first court changes nothing", place(reversed_news) == (other, far(4)))
+    row = case(22, FILED, 法院=other, 起诉日="2026-11-30")
+    [item] = bank.upload([row]).preview()["items"]
+    check("a ledger with the new court differs only in its day",
+          [one["label"] for one in item["changes"]] == ["起诉日"], item)
+    bank.import_cases(row)
+    entered = bank.officer.must_send(f"suits/{reversed_news}/days")["entered"]
+    check("and leaves the filing's court",
+          not any(other in str(one) for one in entered if one["title"] == "已在窗口起诉"), entered)
+    [item] = bank.upload([case(19, PENDING, 案号=far(1))]).preview()["items"]
+    check("a ledger that changes only the number is asked", "移送" in str(item["notices"]), item)
+
+
+def check_enforcement_after_transfer(bank, suit):
+    other, there = "澜屿县人民法院", "（2024）鲁9921民初75号"
+    enter(bank, suit, "accepted", on="2024-03-01", case_no=there, court=other)
+    motion = motions.draft(bank.officer, suit, "enforcement")
+    paper = bank.officer.must_send(f"{motions.motion_api_path(motion)}/papers/1")
+    text = "".join(pdf_text(paper).split())
+    check("the application names the court that has decided, and goes to it",
+          f"此致{other}" in text and text.count(other) > 1 and there in text
+          and notices.COURT not in text, text)
+
+
 def check_merged_proofs(bank, suit):
     """The suit's own paper comes first, so only the second one is wrong."""
     own = bank.listed(suit)["case_number"]
@@ -311,7 +379,9 @@ def main():
             case(9, ENFORCED, 借款人="周岚"), case(10, ENFORCED, 借款人="何川"),
             *(case(n, PENDING, 起诉金额="100000") for n in (11, 12, 13)),
             case(14, PENDING, 案号="(2024)鲁9902民初13号", 起诉金额="50000"),
-            *(case(n, PENDING) for n in (15, 16, 17, 18)))
+            *(case(n, PENDING) for n in (15, 16, 17, 18, 19)), case(20, FILED),
+            case(21, FILED, 法院="历下区法院"), case(22, FILED),
+            case(23, JUDGED, 履行期限届满日="2025-01-02"))
         check_fees(bank, suits[0])
         check_unknown_sum(bank, suits[1])
         check_numbers(bank, *suits[2:7], suits[7:10])
@@ -321,6 +391,8 @@ def main():
         check_notice_without_kind(bank, *suits[14:16])
         check_payments_at_one_time(bank, suits[16])
         check_merged_proofs(bank, suits[17])
+        check_transfer(bank, *suits[18:22])
+        check_enforcement_after_transfer(bank, suits[22])
         check_delivery(bank)
     check.finish()
 

@@ -184,6 +184,16 @@ def check_repaid_after_the_counter(w, s):
           "审结" in row["why"] and s.page()["version"] == 1, row)
 
 
+def check_transfer(w, s):
+    other, number = "澜屿县人民法院", "（2027）鲁9921民初5号"
+    s.enter("accepted", case_no=number, court=other)
+    motion = motions.draft(w.yu, s.reference, "withdrawal", reason="双方已经达成和解")
+    text = pdf_text(w.yu.must_send(f"{motions.motion_api_path(motion)}/papers/1"))
+    w.check("the page and a motion name the new court, and the complaint the first",
+            s.page()["court"] == other and other in text and number[-7:] in text
+            and other not in s.complaint(), (s.page()["court"], text))
+
+
 def check_outdated_version(w, s):
     check = w.check
     buttons = until(s.buttons, lambda found: "提交法院" not in found)
@@ -338,6 +348,7 @@ def main():
         check_unnamed_version(w, suits[1])
         check_supplement(w, suits[1])
         check_unreviewed_draft(w, suits[8])
+        check_transfer(w, suits[8])
         check_many(w, *suits[4:8])
         check_never_sent(w, suits[4:7], consortium.PROGRAM)
         if PREVIOUS:

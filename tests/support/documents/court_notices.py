@@ -14,9 +14,9 @@ COURT, BANK = "云汀市青棠区人民法院", "云汀农村商业银行股份�
 CONTACTS = ["承办人：钟衡", "联系电话：0599-12368", "[电子签章]"]
 
 
-def notice(title, number, text):
+def notice(title, number, text, court=COURT):
     """A box of contacts precedes the title, which is spaced out."""
-    return make_court_pdf([*CONTACTS, COURT, " ".join(title), number, f"{BANK}：",
+    return make_court_pdf([*CONTACTS, court, " ".join(title), number, f"{BANK}：",
                            *textwrap.wrap(text, 40)])
 
 

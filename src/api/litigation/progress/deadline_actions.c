@@ -119,6 +119,8 @@ static const char *form_field_hint(const char *event, const struct manual_form_f
         return "按通知填写；补交的，只填补交部分。";
     if (is_notice && strcmp(field->definition->key, "fee_kind") == 0)
         return "一份通知有几种费用的，请逐种登记。";
+    if (strcmp(event, "accepted") == 0 && strcmp(field->definition->key, "court") == 0)
+        return "案件移送其他法院的才填写。立案日和案号填该院的。";
     if (field->definition->is_list)
         return field->definition->type == ENTERED_ASSET
                    ? "请对照起诉状删除未列入的项目；均未列入的，填“无”。"

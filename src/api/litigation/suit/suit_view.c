@@ -9,6 +9,7 @@
 #include "app/litigation/history/acts/hand_in.h"
 #include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/history/build/loan_history.h"
+#include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/history/settle/suit_totals.h"
 #include "app/litigation/history/settle/unknown_cash.h"
@@ -398,6 +399,10 @@ static enum gz_err add_suit_stage_and_debt_to_page(const struct litigation_conte
     const struct suit_in_history *suit = loan_history_suit_by_reference(history, v->row.reference);
     if (suit_route_is_told_by_staff(v->status.route))
         json_member_set(page, "case_number", bytes_str(suit->case_number));
+    /* The complaint names the court that received it, which may have transferred the suit. */
+    if (suit_last_event_of_kinds(history, v->row.reference, ON(ACCEPTED)) != NULL &&
+        bytes_ends(bytes_str(suit->court), BYTES_LIT("法院")))
+        json_member_set(page, "court", bytes_str(suit->court));
     TRY(json_put(page, "recovered", json_of_money(money_of_fen(suit_recovered_fen(suit)))));
     const struct optional_amount all_cash = suit_totals_all_cash(history, suit);
     if (all_cash.is_known) TRY(json_put(page, "recovered_in_all", json_of_money(all_cash.sum)));

@@ -384,7 +384,7 @@ static enum gz_err check_event(struct deadline_action_request *x, enum loan_even
     TRY(check_attached_decision(x, &event));
     TRY(check_deadlines_calculable(x, history, &event));
     struct entered_case_number number = {0};
-    TRY(entered_case_number_check(x, &event, &number));
+    TRY(entered_case_number_check(x, old, &event, &number));
     if (old != NULL) json_member_set(x->entry, "about", bytes_str(old->record));
     if (kind == EVENT_FEE_PAID)
         add_fee_asked_by_court_to_payment(history, old, loan_event_text_as_c_string(event.suit),

@@ -3,12 +3,14 @@
 #include <string.h>
 
 #include "app/decision_paper.h"
+#include "app/litigation/deadline/entered_court.h"
 #include "app/litigation/history/acts/loan_sources.h"
 #include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/history/build/case_identity.h"
 #include "app/litigation/history/build/loan_history.h"
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/course/suit_transfer.h"
 #include "app/loan/loan_access_scope.h"
 #include "base/refusal.h"
 #include "host/json_type_conversions.h"
@@ -28,19 +30,17 @@ static void number_check_fini(struct number_check *c)
     buf_fini(&c->doubts);
 }
 
-/* A proof may be any file, so one that has no text or does not open gives no number. */
-static enum gz_err read_number_of_proof(const struct deadline_action_request *x,
-                                        enum loan_event_kind event, struct case_number *out)
+/* A proof may be any file, so one that has no text or does not open stays empty. */
+static enum gz_err read_proof_of_event(const struct deadline_action_request *x,
+                                       enum loan_event_kind event, struct decision_paper *out)
 {
-    DEFER(decision_paper_fini) struct decision_paper paper = {0};
-    DEFER(buf_fini) struct buf                       why = {0};
+    DEFER(buf_fini) struct buf why = {0};
     if (x->scan.n == 0 || !delivered_paper_is_usual_for(event)) return GZ_OK;
-    const enum gz_err e = decision_paper_read_without_ocr(x->scan, &paper, &why);
+    const enum gz_err e = decision_paper_read_without_ocr(x->scan, out, &why);
     if (e == GZ_MALFORMED) return GZ_OK;
     if (e == GZ_BUSY) TRY(buf_add(x->why, buf_bytes(&why)));
     TRY(e);
-    *out = paper.heading.number;
-    return judgment_heading_check_one_case(&paper.heading, x->why);
+    return judgment_heading_check_one_case(&out->heading, x->why);
 }
 
 /* A court may join several loans of one debtor or guarantor in a case. */
@@ -129,12 +129,32 @@ static enum gz_err compare_with_other_suits(struct number_check *c, struct enter
     return GZ_OK;
 }
 
+static enum gz_err add_doubts_about_typed(struct number_check *c, enum loan_event_kind event,
+                                          const struct case_number   *proved,
+                                          struct entered_case_number *out)
+{
+    const struct deadline_action_request *x = c->request;
+    TRY(step_number_add_doubt(event, bytes_str(c->typed), x->deadlines->today, &c->doubts));
+    /* An appeal's number is not indexed, and entered_appeal_paper.h compares it with its proof. */
+    if (event != EVENT_APPEAL_DECIDED) {
+        const char *named = suit_transfer_court(x->entry);
+        assert(x->litigation != NULL);
+        TRY(case_identity_of_texts(x->context.bank, named[0] != 0 ? named : c->suit->court,
+                                   c->typed, "", &c->identity));
+        TRY(compare_with_other_suits(c, out));
+    }
+    if (!proved->is_known || case_number_is_same(proved->printed, c->typed)) return GZ_OK;
+    return buf_add_all(&c->doubts, "所传文书的案号是", proved->printed, "，与所填的不同；");
+}
+
 enum gz_err entered_case_number_check(const struct deadline_action_request *x,
+                                      const struct manual_entry            *old,
                                       const struct loan_event              *event,
                                       struct entered_case_number           *out)
 {
-    struct case_number proved = {0};
-    TRY(read_number_of_proof(x, event->kind, &proved));
+    DEFER(decision_paper_fini) struct decision_paper proof = {0};
+    TRY(read_proof_of_event(x, event->kind, &proof));
+    TRY(entered_court_check_notice(x, event, &proof));
     if (!loan_event_kind_is_in(event, ON(ACCEPTED) | ON(APPEAL_DECIDED) | ON(ENFORCEMENT_NUMBERED)))
         return GZ_OK;
     DEFER(number_check_fini) struct number_check c = {
@@ -142,17 +162,9 @@ enum gz_err entered_case_number_check(const struct deadline_action_request *x,
         loan_history_suit_by_reference(x->deadlines->history,
                                        loan_event_text_as_c_string(event->suit)),
         .typed = json_member_str(x->entry, "case_no")};
-    if (c.typed[0] == 0) return GZ_OK;
     out->is_answered = json_object_get(x->entry, NUMBER_REASON_KEY) != NULL;
-    TRY(step_number_add_doubt(event->kind, bytes_str(c.typed), x->deadlines->today, &c.doubts));
-    /* An appeal's number is not indexed, and entered_appeal_paper.h compares it with its proof. */
-    if (event->kind != EVENT_APPEAL_DECIDED) {
-        assert(x->litigation != NULL);
-        TRY(case_identity_of_texts(x->context.bank, c.suit->court, c.typed, "", &c.identity));
-        TRY(compare_with_other_suits(&c, out));
-    }
-    if (proved.is_known && !case_number_is_same(proved.printed, c.typed))
-        TRY(buf_add_all(&c.doubts, "所传文书的案号是", proved.printed, "，与所填的不同；"));
+    TRY(entered_court_add_doubts(x, old, event, &proof, &c.doubts));
+    if (c.typed[0] != 0) TRY(add_doubts_about_typed(&c, event->kind, &proof.heading.number, out));
     if (c.doubts.n == 0 || out->is_answered) return GZ_OK;
     TRY(buf_add(x->why, buf_bytes(&c.doubts)));
     return refuse(x->why, GZ_CONFLICT, "请核对案号，确实无误的，请填写“" NUMBER_REASON_LABEL "”");

@@ -1,5 +1,6 @@
 /* Asks about an entered case number that does not fit its step, that another debtor's suit has at
- * that court, or that differs from the number on its proof. Staff answer in NUMBER_REASON_KEY. */
+ * that court, that differs from the number on its proof, or that is another court's
+ * (entered_court.h). Staff answer in NUMBER_REASON_KEY. */
 #pragma once
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "store/litigation/case_number_index.h"
@@ -13,6 +14,7 @@ struct entered_case_number {
  * GZ_MALFORMED, with x->why: the proof holds several cases' papers, even if no number is entered.
  * GZ_BUSY, with x->why: the proof cannot be read now. */
 enum gz_err entered_case_number_check(const struct deadline_action_request *x,
+                                      const struct manual_entry            *old,
                                       const struct loan_event              *event,
                                       struct entered_case_number           *out);
 /* Adds the number to the index in the entry's transaction, since the next entry may come before the

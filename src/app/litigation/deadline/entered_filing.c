@@ -6,6 +6,7 @@
 #include "app/litigation/history/acts/manual_event_forms.h"
 #include "app/litigation/history/course/entry_parser.h"
 #include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/course/suit_transfer.h"
 #include "app/litigation/history/views/entered_suit.h"
 #include "base/refusal.h"
 #include "host/json_ref.h"
@@ -53,5 +54,5 @@ struct entered_suit entered_filing_new_suit(const struct deadline_action_request
                                  reference,
                                  h->contract_no,
                                  h->borrower,
-                                 json_member_str(x->entry, "court")};
+                                 suit_transfer_court(x->entry)};
 }

@@ -10,6 +10,7 @@ app_sources += files(
   'enter_deadline_event.c',
   'entered_appeal_paper.c',
   'entered_case_number.c',
+  'entered_court.c',
   'entered_fee.c',
   'entered_filing.c',
   'loan_deadlines.c',

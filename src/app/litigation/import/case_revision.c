@@ -8,6 +8,7 @@
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/sheet_answer.h"
 #include "base/case_number.h"
+#include "litigation/trial_court.h"
 
 #define GIVEN(value)    x->given->values[value]
 #define IN_FORCE(value) x->stored->in_force.values[value]
@@ -418,6 +419,13 @@ static void warn_of_compared_balance(const struct value_comparison *x,
         add_notice(x, "欠款按判项或本行人员核定的余额计算，表中的余额和利率只用于核对。");
 }
 
+static void warn_of_other_court(const struct value_comparison *x, const struct case_revision *r)
+{
+    if (!(r->changed & CASE_VALUE(COL_COURT)) &&
+        trial_court_numbers_differ(r->revised.values[COL_NUMBERS], IN_FORCE(COL_NUMBERS)))
+        add_notice(x, "新案号的法院代字与原案号的不同：案件已移送的，请同时修改“法院”。");
+}
+
 static void warn_of_revoked_end(const struct value_comparison *x, const struct case_revision *r)
 {
     if (imported_case_has_ended_enforcement(&x->stored->in_force) &&
@@ -451,6 +459,7 @@ struct case_revision case_revision_of_stored(struct imported_case *given, struct
     r.revised.values[COL_CONTRACT] = given->values[COL_CONTRACT];
     warn_of_void_balance(&x, &r);
     warn_of_compared_balance(&x, &r);
+    warn_of_other_court(&x, &r);
     warn_of_revoked_end(&x, &r);
     case_list_revision_compare_parties(given, &r, item);
     case_list_revision_compare_freezes(given, &r, item);

@@ -108,7 +108,9 @@ static enum gz_err add_step(struct case_writer *w, enum imported_step step,
     DEFER(imported_event_fini) struct imported_event e = {
         imported_steps_event(w->c, step), shape->day == CASE_VALUES ? "" : TEXT(shape->day),
         .replaced = replaced};
-    add_fields_of_values(w, shape->fields, &e.fields);
+    /* After a transfer, the case's court is no longer that of its filing. */
+    if (step != IMPORTED_FILING || replaced == NULL || (w->r->changed & CASE_VALUE(COL_COURT)))
+        add_fields_of_values(w, shape->fields, &e.fields);
     if (step == IMPORTED_FILING) TRY(add_defendants(w, &e));
     if (strcmp(e.event, SETTLEMENT_EVENT) == 0 &&
         (replaced == NULL || replaced->kind != EVENT_SETTLEMENT_SERVED))

@@ -11,6 +11,7 @@
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/course/suit_transfer.h"
 #include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/history/state/case_property.h"
@@ -259,6 +260,9 @@ static void read_steps(struct stored_case *s)
     if (s->steps[IMPORTED_APPLICATION] != NULL && s->steps[IMPORTED_ENFORCEMENT_END] == NULL)
         s->in_force.values[COL_END] = END_RUNNING;
     read_values_from_reasons(s);
+    /* A ledger has the present court, and not the one that received the filing. */
+    const struct manual_entry *transfer = suit_transfer_find(&s->entries, s->row.reference);
+    if (transfer != NULL) read_value_of_step(s, transfer, COL_COURT, "court");
 }
 
 static void fill_from_history(struct stored_case *s, size_t value, const char *text)

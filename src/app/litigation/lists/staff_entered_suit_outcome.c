@@ -4,6 +4,7 @@
 #include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/history/course/court_fee_payments.h"
 #include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/course/suit_transfer.h"
 #include "host/json_type_conversions.h"
 #include "store/litigation/newest_loan_record.h"
 
@@ -31,6 +32,9 @@ static enum gz_err add_staff_entered_outcome_to_json(const struct litigation_con
         if (e->kind != EVENT_APPEAL_DECIDED)
             json_member_set(to, "entered_case_number", bytes_str(e->case_no));
     }
+    const struct manual_entry *transfer = suit_transfer_find(&entries, s->reference);
+    if (transfer != NULL)
+        json_member_set(to, "court", bytes_str(suit_transfer_court(transfer->field_values)));
     if ((entered & (outcomes | ON(FEE_PAID))) == 0) return GZ_OK;
     TRY(last_loaded_suit_build_history(l, last));
     const struct loan_history *history = last->history;

@@ -7,7 +7,7 @@
 
 /* Copies what staff have entered about a suit into these fields of `row_json`:
  * - "entered_end": the event that ended the suit, unless a court has resumed the suit;
- * - "entered_case_number", if staff typed one;
+ * - "entered_case_number", if staff typed one, and "court" after a transfer;
  * - "fee_covered" and "fee_sent": the payments of the court fee.
  * The caller must hold neither a transaction nor the lock on the encryption
  * keys (key_gate.h). */

@@ -766,7 +766,7 @@ void copy_staff_entered_outcome_from_cache(struct suit_list_cache *b, int64_t su
     const struct suit_list_row *s = b->suits[suit_id];
     if (s == NULL) return;
     DEFER(json_unref) json_t *brief = cached_suit_list_summary(&s->cached);
-    static const char *const  entered[] = {"entered_end", "fee_covered", "fee_sent"};
+    static const char *const  entered[] = {"entered_end", "fee_covered", "fee_sent", "court"};
     for (size_t i = 0; i < COUNT_OF(entered); i++)
         (void)json_object_set(to, entered[i], json_object_get(brief, entered[i]));
     if (s->cached.is_changed)

@@ -20,7 +20,7 @@
 
 #define NUMBER "（2025）鲁9902民初12号"
 #define PAPER(title, number, orders)                                                               \
-    "示范县人民法院\n" title "\n" number                                                           \
+    "青棠区人民法院\n" title "\n" number                                                           \
     "\n原告：示范银行。\n被告：林晓岚、周建。\n判决如下：\n" orders "\n如不服本判决，可以上诉。"
 #define JUDGMENT(orders) PAPER("民事判决书", NUMBER, orders)
 #define AWARDS           "一、限被告林晓岚于本判决生效后十日内归还原告示范银行本金"

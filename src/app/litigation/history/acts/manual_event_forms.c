@@ -11,6 +11,7 @@
 #include "litigation/judged/fee_account.h"
 #include "litigation/step_number.h"
 #include "litigation/terminated_enforcement.h"
+#include "litigation/trial_court.h"
 
 // clang-format off
 const struct manual_entry_form entered_forms[] = {
@@ -29,7 +30,8 @@ const struct manual_entry_form entered_forms[] = {
      "以法院收件凭证所载日期为准。", true},
     {"supplement_due", "法院要求补正", "on=收到日 suit until=补正期限", NULL, false},
     {"supplemented", "已提交补正材料", "on=提交日 suit", NULL, false},
-    {"accepted", "法院立案", "on=立案日 suit case_no? way? number_reason?", NULL, false},
+    {"accepted", "法院立案",
+     "on=立案日 suit case_no? way? court?=" TRANSFER_COURT_LABEL " number_reason?", NULL, false},
     {"returned", "法院退回材料", "on=收到日 suit", NULL, false},
     {"refused", "裁定不予受理", "on=收到裁定日 suit", NULL, false},
     {"fee_due", "收到缴费通知",

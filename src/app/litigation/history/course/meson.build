@@ -12,5 +12,6 @@ app_sources += files(
   'received_decision.c',
   'suit_decision.c',
   'suit_progress.c',
+  'suit_transfer.c',
   'unknown_days.c',
 )

@@ -10,6 +10,7 @@
 #include "app/litigation/history/course/received_decision.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/course/suit_transfer.h"
 #include "app/litigation/history/gather/docket_to_history_events.h"
 #include "app/litigation/history/gather/fee_entries.h"
 #include "app/litigation/history/gather/property_entries.h"
@@ -61,7 +62,7 @@ static void set_suit_details_from_entry(const struct manual_entry *entry,
                                         const struct loan_event   *event,
                                         struct loan_history       *history)
 {
-    const struct bytes      court = json_member_bytes(entry->field_values, "court"),
+    const struct bytes      court = bytes_str(suit_transfer_court(entry->field_values)),
                             number = bytes_str(entry->case_no);
     const char             *reference = entry->suit;
     struct suit_in_history *suit =
@@ -323,6 +324,25 @@ static void set_rooms_of_hearings(const struct manual_entries *entries,
     }
 }
 
+static void set_courts_of_transferred_suits(const struct manual_entries *entries,
+                                            struct loan_history         *history)
+{
+    POOL_EACH(suit, history->suits) {
+        const struct manual_entry *transfer = suit_transfer_find(entries, suit->reference);
+        if (transfer == NULL) continue;
+        suit->court = pool_copy_string(&history->pool,
+                                       bytes_str(suit_transfer_court(transfer->field_values)));
+        suit->case_number =
+            pool_copy_string(&history->pool, bytes_str(suit_transfer_number(entries, transfer)));
+    }
+}
+
+static struct date day_of_entering(const struct loan_facts *f, const struct manual_entry *e)
+{
+    const struct voucher_record *r = loan_record_by_evidence_number(f, bytes_str(e->record));
+    return r == NULL ? e->on : date_in_beijing((struct time){.s = r->received_ms / 1000});
+}
+
 enum gz_err manual_entries_add_to_history(const struct loan_sources *s,
                                           struct loan_history       *history)
 {
@@ -337,7 +357,7 @@ enum gz_err manual_entries_add_to_history(const struct loan_sources *s,
         if (e->review != REVIEW_NONE) add_reviewer_answer_to_history(e, history);
         else if (manual_entry_moves_fee(e) && !waits) apply_fee_move(e, history);
         else if (e->requested_record == NULL) TRY(add_manual_entry_to_history(e, history));
-        else if (waits) history->unreviewed_on = e->on;
+        else if (waits) history->unreviewed_on = day_of_entering(s->facts, e);
     }
     /* These come later, because their period depends on a domicile that may be entered later. */
     POOL_EACH(e, s->entries)
@@ -349,6 +369,7 @@ enum gz_err manual_entries_add_to_history(const struct loan_sources *s,
     TRY(presumed_effect_judge_all(s->facts, &s->entries, history));
     hearing_order_place_undated(s->facts, history);
     set_rooms_of_hearings(&s->entries, history);
+    set_courts_of_transferred_suits(&s->entries, history);
     return add_fee_entries_to_history(&s->entries, history);
 }
 

@@ -3,7 +3,10 @@
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/views/entered_suit.h"
 #include "app/litigation/suit/suit_as_filed.h"
+#include "base/refusal.h"
+#include "base/text.h"
 #include "base/words.h"
+#include "litigation/trial_court.h"
 #include "store/people/user_account.h"
 
 enum gz_err filed_claim_read(const struct litigation_context *l, struct loaded_suit *s,
@@ -33,6 +36,28 @@ enum gz_err confirmed_balance_name_authors(struct db *db, const struct confirmed
 
 /* --- checking an uploaded paper --------------------------------------------------------------- */
 
+/* No reason excuses another court's paper, because later papers would name the wrong court. Only
+ * OCR may have misread the name. `heading` is the outcome of the other checks. */
+static enum gz_err check_court_of_paper(const struct suit_in_history *suit, const char *reason,
+                                        enum gz_err heading, struct decision_paper *paper,
+                                        struct buf *why)
+{
+    DEFER(buf_fini) struct buf doubt = {0};
+    if (heading != GZ_MALFORMED) TRY(heading);
+    TRY(trial_court_add_doubt((struct trial_court){suit->court, suit->case_number},
+                              buf_bytes(&paper->text), &paper->heading.number, &doubt));
+    if (doubt.n == 0) return heading;
+    if (paper->is_recognised && reason != NULL && text_says_something(bytes_str(reason))) {
+        paper->needs_reason = true;
+        return heading;
+    }
+    if (heading != GZ_OK) TRY(buf_add_str(why, "。"));
+    TRY(buf_add(why, buf_bytes(&doubt)));
+    return refuse_all(why, GZ_MALFORMED, TRANSFER_ADVICE,
+                      paper->is_recognised ? "；扫描件识别有误的，请填写“" PAPER_REASON_LABEL "”"
+                                           : "");
+}
+
 enum gz_err received_decision_check(const struct decision_shelf *shelf, struct expected_paper step,
                                     struct decision_paper *paper, struct buf *why)
 {
@@ -57,7 +82,8 @@ enum gz_err received_decision_check(const struct decision_shelf *shelf, struct e
     step.docket = e == GZ_OK ? &on_file.status.progress.docket : NULL;
     step.defendants = names.all;
     step.defendants_n = names.n;
-    return decision_paper_check(paper, &step, why);
+    return check_court_of_paper(suit, step.reason, decision_paper_check(paper, &step, why), paper,
+                                why);
 }
 
 static bool is_proof_of_service(const struct judgment_heading *head)
