@@ -627,7 +627,10 @@ static void clear_debt_if_plan_fulfilled(const struct loan_history *h, const cha
         d->sums.paid_on <= plan->since)
         return;
     if (confirmed_balance_outlasts_plan(h, loan_history_suit_by_reference(h, suit), day)) return;
-    bool is_covered = false;
+    /* An imported case may have no notes, and its 执行和解 then covers the whole debt. */
+    const struct enforcement_agreement agreement =
+        enforcement_agreement_of(h, loan_history_suit_by_reference(h, suit));
+    bool is_covered = h->notes.n == 0 && enforcement_agreement_governs(h, &agreement);
     POOL_EACH(note, h->notes) {
         if (!note_in_history_is_claimed(h, suit, note->key)) continue;
         if (agreed_plan_has_settled_note(&h->plan, note->key, day)) is_covered = true;

@@ -375,6 +375,9 @@ static struct identifier_list agreed_plan_notes_of_suit(struct loan_history     
         const struct bytes key = bytes_str(note->key);
         POOL_APPEND(&h->pool, all, &key);
     }
+    /* A loan without recorded notes counts as one note, as it does for a paid judgment. */
+    const struct bytes whole = BYTES_LIT("全部借款");
+    if (all.n == 0 && h->suits.n == 1) POOL_APPEND(&h->pool, all, &whole);
     return all;
 }
 
