@@ -29,8 +29,8 @@ static json_t *get_or_create_json_array(json_t *filing_json, const char *member)
 {
     json_t *list = json_object_get(filing_json, member);
     if (list != NULL) return list;
-    (void)json_object_set_new(filing_json, member, json_array());
-    return json_object_get(filing_json, member);
+    list = json_array();
+    return json_object_set_new(filing_json, member, list) == 0 ? list : NULL;
 }
 
 int evidence_list_add_or_replace(json_t *list, json_t *item)

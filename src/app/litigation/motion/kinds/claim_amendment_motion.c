@@ -453,10 +453,11 @@ static void add_changed_contacts(struct motion_builder *d, const json_t *filing_
 static enum gz_err set_amendment_claim(struct motion_builder *d, const json_t *claim)
 {
     json_t *elements = json_deep_copy(json_object_get(claim, "elements"));
-    motion_set_filing_field(d, "amount", json_incref(json_object_get(claim, "amount")));
+    json_t *amount = json_object_get(claim, "amount");
+    motion_set_filing_field(d, "amount", json_incref(amount));
     motion_set_filing_field(d, "elements", elements);
     TRY(filing_json_fit_elements(d->context->l, d->context->facts, elements));
-    json_object_set(d->text, "amount", json_object_get(claim, "amount"));
+    json_object_set(d->text, "amount", amount);
     return add_address_changes_to_remarks(&d->file, json_object_get(d->kind_data, "changed"),
                                           elements);
 }

@@ -111,9 +111,10 @@ static void update_claim_in_court_case_file(struct court_case_file_builder *x,
 {
     static const char *const members[] = {"amount", "subject", "elements", "participants"};
     json_t                  *participants = json_object_get(filing_json, "participants");
-    for (size_t i = 0; i < COUNT_OF(members); i++)
-        if (json_object_get(filing_json, members[i]) != NULL)
-            json_object_set(x->file->claim, members[i], json_object_get(filing_json, members[i]));
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
+        json_t *value = json_object_get(filing_json, members[i]);
+        if (value != NULL) json_object_set(x->file->claim, members[i], value);
+    }
     if (participants == NULL || effect != FILING_IN_EFFECT) return;
     json_decref(x->participants);
     x->participants = json_incref(participants);
@@ -185,12 +186,12 @@ static enum gz_err apply_motion_filed_at_counter(void *ctx, const struct motion 
             x, line, m->state == MOTION_RECEIVED ? FILING_AWAITS_RULING : FILING_IN_EFFECT);
     /* Mark the evidence listed in the motion as filed, because the stored online filing lists only
      * each record's first file. */
-    if (m->state == MOTION_RECEIVED || m->state == MOTION_ACCEPTED)
+    if (motion_state_is_at_court(m->state))
         TRY(mark_evidence_items_filed(x->file, json_object_get(line, "evidence")));
     if (!is_filed_at_counter) return GZ_OK;
     if (m->kind == MOTION_WITHDRAWAL) x->file->motion_received_on[m->kind] = m->submitted_on;
     index_evidence_and_assets_by_number(x->file, line);
-    return mark_evidence_items_filed(x->file, json_object_get(line, "evidence"));
+    return GZ_OK;
 }
 
 /* --- reading the filed version of the suit ---------------------------------------------------- */

@@ -74,8 +74,8 @@ enum gz_err motion_add_form_field(struct motion_builder *d, const struct form_fi
     struct form_field field = *f;
     field.check = reject_form_text_with_seal_placeholder;
     field.initial_value = default_value != NULL && default_value[0] != 0 ? default_value : NULL;
-    if (json_object_get(d->context->previous_answers, f->key) != NULL)
-        field.initial_value = json_member_str(d->context->previous_answers, f->key);
+    const json_t *previous = json_object_get(d->context->previous_answers, f->key);
+    if (json_is_string(previous)) field.initial_value = json_string_value(previous);
     TRY(json_append(json_object_get(d->form, "fields"), form_field_to_json(&field)));
     if (d->answers == NULL) return GZ_OK;
     DEFER(json_unref) json_t    *usual = json_pack("{s:s*}", f->key, field.initial_value);

@@ -121,8 +121,8 @@ static enum gz_err add_response_form_field(struct motion_builder *d, size_t inde
     field.key = key;
     field.label = label;
     TRY(motion_add_form_field(d, &field, NULL));
-    if (json_object_get(d->values, key) != NULL)
-        json_object_set(paper, member, json_object_get(d->values, key));
+    json_t *answer = json_object_get(d->values, key);
+    if (answer != NULL) json_object_set(paper, member, answer);
     return GZ_OK;
 }
 
