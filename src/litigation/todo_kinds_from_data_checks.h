@@ -4,12 +4,17 @@
 
 #define MONEY_EXPECTED_ADVICE                                                                      \
     "请向法院领款，到账后登记回款，选择款项来源；不再有款项的，登记“解除执行措施”。"
-#define SALE_OPEN_ADVICE "请向法院了解，并在“财产”中登记。"
+#define TELL_COURT_ADVICE "请提交履行情况说明，否则法院仍按原金额执行。"
+#define SALE_OPEN_ADVICE  "请向法院了解，并在“财产”中登记。"
 
 #define DAY_TASKS_OF_CHECKS(X)                                                                     \
     X(LACKING, "lacking", DAY_OFFICER, "件案件的贷款没有新的余额", "已结清的贷款不能继续起诉。",   \
       "核实", "贷款或其中的借据没有新的余额，请核实是否已结清。", "核实", PLACE_SUIT, NULL,        \
       "是否结清")                                                                                  \
+    X(TELL_COURT, "tell_court", DAY_OFFICER, "件执行案件的欠款变动待告知法院", TELL_COURT_ADVICE,  \
+      "告知法院", "", "告知法院", PLACE_MOTION, "/suits?stage=untold", "告知执行法院")             \
+    X(OLD_SUMS, "old_sums", DAY_OFFICER, "件执行案件的欠款因升级而更正", TELL_COURT_ADVICE,        \
+      "查看清单", "", "查看清单", PLACE_PAGE, "/suits?stage=untold", "告知执行法院")               \
     X(PART_DIFFERS, "part_differs", DAY_OFFICER, "件案件的判项数据与文书不一致",                   \
       "欠款可能有误：请对照文书重新登记判项。", "核对", "", "核对判项", PLACE_PROGRESS, NULL,      \
       "判决")                                                                                      \

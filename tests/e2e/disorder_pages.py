@@ -184,7 +184,9 @@ class Reader:
     def read_today(self, facts, life, lists):
         names = [life.handle, *(suit.reference for suit in life.suits)]
         for role, duty in (one for name in names for one in lists.todos[name]):
-            facts.tasks.add((role, duty["code"], duty["key"].split(".")[3]))
+            # What the enforcing court knows does depend on when the news has come.
+            if duty["code"] != "tell_court":
+                facts.tasks.add((role, duty["code"], duty["key"].split(".")[3]))
             if duty["code"] == "fee":
                 facts.fee_sent["待办事项"] = says(duty, FEE_SENT)
             if duty["code"] in ("settlement_instalment", "instalment", "agreement_instalment"):

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 from support.consortium import Checks, Consortium
 from support.evidence_client import Api
-from support.suits import motions
+from support.suits import motions, statements
 from support.suits.imported_suits import ImportedSuits
 from support.suits.operative_forms import OfficerForm, answer_deduction
 from support.suits.settlements import pdf_text
@@ -149,6 +149,20 @@ def check_interest_and_application(case):
           and "扣除截至" not in text, text)
 
 
+def tell_enforcing_court(case):
+    """Staff have written the application themselves, and the loan was imported."""
+    officer = SimpleNamespace(must_send=case.ask)
+    number = case.pay("2026-12-20", "2000.00")
+    case.enter("enforcement", COUNTED)
+    check("the application is taken to allow for the recorded payments",
+          not statements.task(officer, case.suit))
+    case.pay("2026-12-20", "2000.00", reverses=number)
+    case.pay("2026-12-28", "500.00")
+    says = statements.task(officer, case.suit).get("says", "")
+    check("but not for news that comes later, whatever its day",
+          "还款 500.00 元、冲正 2,000.00 元" in says, says)
+
+
 def hold_application(case):
     case.pay("2026-10-08", "500.00")
     offer = case.offer()
@@ -184,6 +198,7 @@ def main():
         for case in running, overlooked:
             case.enter("effective", EFFECTIVE)
         check_interest_and_application(running)
+        tell_enforcing_court(running)
         hold_application(overlooked)
     check.finish()
 

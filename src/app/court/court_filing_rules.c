@@ -107,9 +107,10 @@ static bool add_missing_docket_labels_to_rules(json_t *court_labels, const json_
  * get no new kinds. */
 static enum gz_err add_missing_filing_kinds_to_rules(struct buf *rules_json)
 {
-    static const char *const  kinds[] = {"amendment",        "evidence",          "preservation",
-                                         "appeal",           "enforcement",       "settlement",
-                                         "evidence_opinion", "jurisdiction_reply"};
+    static const char *const kinds[] = {
+        "amendment",        "evidence",           "preservation",
+        "appeal",           "enforcement",        "settlement",
+        "evidence_opinion", "jurisdiction_reply", "enforcement_statement"};
     const struct bytes        newest = court_policies[court_policies_n - 1].content;
     DEFER(json_unref) json_t *default_rules = json_parse(newest);
     DEFER(json_unref) json_t *court_rules = json_parse(buf_bytes(rules_json));

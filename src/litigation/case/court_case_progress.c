@@ -154,10 +154,13 @@ const char *court_case_explain_why_filing_is_barred(const struct court_case_prog
     static const struct {
         const char *filing_kind;
         const char *(*find)(const struct court_case_progress *c);
-    } obstacles[] = {
-        {"amendment", why_amendment_is_barred},       {"evidence", why_evidence_is_barred},
-        {"preservation", why_preservation_is_barred}, {"appeal", why_appeal_is_barred},
-        {"enforcement", why_enforcement_is_barred},   {"settlement", why_settlement_is_barred}};
+    } obstacles[] = {{"amendment", why_amendment_is_barred},
+                     {"evidence", why_evidence_is_barred},
+                     {"preservation", why_preservation_is_barred},
+                     {"appeal", why_appeal_is_barred},
+                     {"enforcement", why_enforcement_is_barred},
+                     {"settlement", why_settlement_is_barred},
+                     {"enforcement_statement", why_enforcement_is_barred}};
     if (case_was_moved_to_off_platform_court(&c->docket))
         return "所指案件已移送本平台以外的法院：请直接向受移送法院提交";
     for (size_t i = 0; i < COUNT_OF(obstacles); i++)

@@ -1,7 +1,7 @@
 // The bulk step that drafts applications for enforcement.
 import { beforeEach, expect, test, vi } from 'vitest'
 import { getDataOrThrow } from '../../src/common/client'
-import { draftApplication } from '../../src/bank/motions/applications'
+import { APPLICATION, draftApplication } from '../../src/bank/motions/applications'
 import { sendAction } from '../../src/bank/ui/send-action'
 
 vi.mock('../../src/common/client', () => ({ getDataOrThrow: vi.fn() }))
@@ -21,7 +21,7 @@ const draftOutdated = (...steps) => {
     story: steps.map((code) => ({ code })),
   }
   getDataOrThrow.mockResolvedValue({ motions: [motion], offers: [] })
-  return draftApplication({ key: 'S' })
+  return draftApplication({ key: 'S' }, APPLICATION)
 }
 const sent = () => sendAction.mock.calls.map(([, action]) => action.key)
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/litigation/lists/todo_row_total.h"
+#include "app/litigation/lists/todo_order.h"
 #include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/lists/todo_stake.h"
 #include "app/litigation/lists/compliance_todos.h"

@@ -5,6 +5,7 @@
 #include "api/ui_action_button.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
 #include "app/litigation/history/acts/manual_entries.h"
+#include "app/litigation/history/acts/told_debt.h"
 #include "app/litigation/history/settle/judgment_remainder.h"
 #include "app/litigation/import/ledger_assignment.h"
 #include "base/wiped_buf.h"
@@ -45,6 +46,8 @@ static const struct discrepancy_question_wording {
     [CHECK_MONEY_EXPECTED] = {"款项待到账", .advice = MONEY_EXPECTED_ADVICE},
     [CHECK_SALE_OPEN] = {"拍卖结果或成交裁定待登记", .advice = SALE_OPEN_ADVICE},
     [CHECK_OLD_PROPERTY] = {"升级前的财产登记待核对", "登记无误的，由复核人确认。", VERIFY_ACT},
+    [CHECK_COURT_UNTOLD] = {"告知执行法院", .advice = TELL_COURT_ADVICE},
+    [CHECK_UPGRADE_SUM] = {"告知执行法院", .advice = TELL_COURT_ADVICE},
     [CHECK_AGREEMENT] = {"执行和解待处理", .advice = ""},
     [CHECK_SUM_STOPPED] = {"欠款待核定", .advice = STOP_ADVICE},
     [CHECK_REMAINDER] = {"判决是否留有未到期本金", .advice = REMAINDER_ADVICE},
@@ -107,10 +110,22 @@ static json_t *buttons_to_withdraw(const struct deadline_action_context *o, cons
     return acts;
 }
 
+static json_t *buttons_to_tell_court(const struct deadline_action_context *o, const char *suit)
+{
+    DEFER(json_unref) json_t     *to = json_sprintf("/suits/%s?motion=" STATEMENT_KIND, suit);
+    const struct ui_action_button draft = {STATEMENT_KIND, .name = "起草履行情况说明",
+                                           .link_path = json_string_value(to), .is_primary = true};
+    return account_role_allows(o->who, ACT_SUIT_DRAFT)
+               ? json_pack("[o]", ui_action_button_json(&draft))
+               : json_array();
+}
+
 json_t *actions_to_resolve_discrepancy_json(const struct deadline_action_context *o,
                                             const struct discrepancy_to_verify   *check)
 {
     if (check->kind == CHECK_CLAIM_PAID) return buttons_to_withdraw(o, check->suit);
+    if (check->kind == CHECK_COURT_UNTOLD || check->kind == CHECK_UPGRADE_SUM)
+        return buttons_to_tell_court(o, check->suit);
     if (check->kind == CHECK_SALE_OPEN) return case_property_view_sale_actions(o, check->record);
     const bool                 is_awaited = check->kind == CHECK_MONEY_AWAITED;
     const struct manual_entry *entry =

@@ -18,7 +18,8 @@
 static const struct {
     const char *stage, *codes;
 } staged_codes[] = {
-    {"enforcement", "enforcement enforcement_numbered measure measure_lifted enforcement_ended "
+    {"enforcement", "enforcement enforcement_statement enforcement_numbered measure "
+                    "measure_lifted enforcement_ended "
                     "distribution distribution_served distribution_objected "
                     "enforce difference auction_ended"},
     {"appeal",

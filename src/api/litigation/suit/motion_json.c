@@ -8,6 +8,7 @@
 #include "app/litigation/history/course/court_fee_payments.h"
 #include "app/litigation/motion/kinds/court_case_file.h"
 #include "app/litigation/motion/kinds/enforcement_claim.h"
+#include "app/litigation/motion/kinds/enforcement_statement.h"
 #include "app/litigation/motion/motion_warnings.h"
 #include "base/beijing.h"
 #include "host/json_object_builder.h"
@@ -62,6 +63,7 @@ static enum gz_err add_new_motion_form(const struct motion_suit_context *suit,
         TRY(ignore_error_that_has_user_message(enforcement_claim_check_not_drafted(suit, &why),
                                                &why));
     }
+    if (kind == MOTION_STATEMENT) TRY(enforcement_statement_find_drafted_loan(suit, &drafted_with));
     json_object_update_new(
         act, json_pack("{s:s, s:s, s:{s:s}}", "key", code, "event", "draft", "with", "kind", code));
     if (act == NULL && kind == MOTION_ENFORCEMENT) TRY(missing_day_action_json(suit, &missing_day));

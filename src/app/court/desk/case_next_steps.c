@@ -68,6 +68,11 @@ static enum gz_err add_task_for_pending_follow_up(void *ctx, const struct filing
                  {"enforcement", "原告申请执行", 0}};
     const struct next_steps_builder *r = ctx;
     const struct date came = date_in_beijing((struct time){f->received_ms / 1000, 0});
+    /* The judge may be about to sell a thing, so he does not wait for the clerk. */
+    if (suit_request_is_statement(f) && f->state == COURT_RECEIVED) {
+        next_steps_add(r->steps, NEXT_CLERK, NO_DAY, "原告提交履行情况说明，待登记并转交执行人员");
+        next_steps_add(r->steps, NEXT_JUDGE, NO_DAY, "原告告知欠款有变动，请核对执行措施");
+    }
     for (size_t i = 0; i < COUNT_OF(kinds) && f->state == COURT_RECEIVED; i++) {
         if (strcmp(kinds[i].kind, f->kind) != 0) continue;
         if (strcmp(f->kind, "withdrawal") == 0 && r->suit->suit->state < COURT_ACCEPTED) {
@@ -76,7 +81,7 @@ static enum gz_err add_task_for_pending_follow_up(void *ctx, const struct filing
         }
         DEFER(json_unref) json_t *late =
             late_filing_warning_json(&r->suit->status.progress, f, NULL);
-        const bool is_clerks = suit_request_is_appeal_or_enforcement(f) && late == NULL;
+        const bool                is_clerks = suit_request_is_for_clerk(f) && late == NULL;
         const enum next_step_kind clerks =
             strcmp(f->kind, "enforcement") == 0 ? NEXT_APPLICATION : NEXT_CLERK;
         const char *how = is_clerks ? "待登记" : late != NULL ? "期限存疑，待裁定" : "待裁定";

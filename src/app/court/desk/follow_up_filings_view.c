@@ -21,7 +21,7 @@ enum gz_err follow_up_why_user_cannot_grant(const struct decoded_suit *c,
     DEFER(json_unref) json_t *late = late_filing_warning_json(&c->status.progress, request, NULL);
     DEFER(filing_row_fini) struct filing_row first = {0};
     *out = NULL;
-    if (suit_request_is_appeal_or_enforcement(request)) {
+    if (suit_request_is_for_clerk(request)) {
         if (late != NULL && !account_role_allows(&c->desk->user, ACT_DESK_RULE))
             *out = "该申请的期限存疑：须由法官决定";
         return GZ_OK;
@@ -41,12 +41,12 @@ enum gz_err follow_up_why_user_cannot_grant(const struct decoded_suit *c,
 static enum gz_err add_available_follow_up_actions(const struct decoded_suit *c,
                                                    const struct filing_row *f, json_t *actions)
 {
-    const char *obstacle, *yes = suit_request_is_appeal_or_enforcement(f) ? "register" : "grant";
+    const char *obstacle, *yes = suit_request_is_for_clerk(f) ? "register" : "grant";
     if (staff_court_is_appeal_court_for(c->desk, c->suit)) return GZ_OK;
     TRY(follow_up_why_user_cannot_grant(c, f, &obstacle));
     if (obstacle == NULL && staff_may_perform_action(c->desk, yes))
         (void)json_array_append_new(actions, json_string(yes));
-    if (staff_may_perform_action(c->desk, "refuse"))
+    if (!suit_request_is_statement(f) && staff_may_perform_action(c->desk, "refuse"))
         (void)json_array_append_new(actions, json_string("refuse"));
     return GZ_OK;
 }
@@ -211,7 +211,7 @@ static const char *settlement_state_label(const struct court_case_progress *suit
 
 static const char *follow_up_state_label(const struct decoded_suit *c, const struct filing_row *f)
 {
-    const bool is_registered = suit_request_is_appeal_or_enforcement(f);
+    const bool is_registered = suit_request_is_for_clerk(f);
     if (suit_request_is_settlement(f)) return settlement_state_label(&c->status.progress, f->state);
     if (f->state == COURT_RECEIVED) return is_registered ? "待登记" : "待裁定";
     if (f->state == COURT_REFUSED) return is_registered ? "不予受理" : "不准许";

@@ -322,6 +322,8 @@ static enum gz_err action_enter_ruling(struct staff_action_context *d, enum cour
 {
     if (to == COURT_REFUSED && suit_request_is_settlement(d->filing) && d->request->pdf.n == 0)
         return decline_mediation(d);
+    if (suit_request_is_statement(d->filing))
+        return refuse(d->why, GZ_CONFLICT, "履行情况说明无需裁定：请登记");
     if (!has_uploaded_pdf(d)) return refuse(d->why, GZ_MALFORMED, "须附裁定书 (--ruling FILE.pdf)");
     TRY(d->filing->parent_filing_id == 0 ? set_filing_state(d, to)
                                          : set_follow_up_filing_state(d, to));
@@ -329,13 +331,14 @@ static enum gz_err action_enter_ruling(struct staff_action_context *d, enum cour
     return apply_ruling_to_related_filing(d);
 }
 
-/* Registers an appeal or an enforcement request; neither needs a ruling. LAW 民事诉讼法#173: an
+/* Registers a request that needs no ruling. LAW 民事诉讼法#173: an
  * appeal is filed through the court of first instance. */
-static enum gz_err action_register_appeal_or_enforcement(struct staff_action_context *d,
-                                                         enum court_filing_state      to)
+static enum gz_err action_register_request(struct staff_action_context *d,
+                                           enum court_filing_state      to)
 {
-    if (!suit_request_is_appeal_or_enforcement(d->filing))
-        return refuse(d->why, GZ_CONFLICT, "仅上诉和申请执行可以登记：该申请须由法官裁定");
+    if (!suit_request_is_for_clerk(d->filing))
+        return refuse(d->why, GZ_CONFLICT,
+                      "仅上诉、申请执行和履行情况说明可以登记：该申请须由法官裁定");
     TRY(set_follow_up_filing_state(d, to));
     return apply_ruling_to_related_filing(d);
 }
@@ -508,8 +511,7 @@ static const struct {
     {"uphold", ACT_DESK_RULE, COURT_ACCEPTED, action_uphold_acceptance_of_suit, TARGET_SUIT},
     {"dismiss", ACT_DESK_RULE, COURT_ACCEPTED, action_dismiss_suit, TARGET_SUIT},
     {"grant", ACT_DESK_RULE, COURT_ACCEPTED, action_enter_ruling, TARGET_FOLLOW_UP},
-    {"register", ACT_DESK_ENTER, COURT_ACCEPTED, action_register_appeal_or_enforcement,
-     TARGET_FOLLOW_UP},
+    {"register", ACT_DESK_ENTER, COURT_ACCEPTED, action_register_request, TARGET_FOLLOW_UP},
     {"refuse", ACT_DESK_RULE, COURT_REFUSED, action_enter_ruling, TARGET_SUIT | TARGET_FOLLOW_UP},
     {"withdraw", ACT_DESK_RULE, COURT_WITHDRAWN, action_enter_ruling, TARGET_SUIT},
     {"deem-withdrawn", ACT_DESK_RULE, COURT_DEEMED_WITHDRAWN, action_enter_ruling, TARGET_SUIT},

@@ -518,8 +518,8 @@ static enum gz_err redo_state_change_lost_in_restore(const struct lost_docket_en
         return GZ_OK;
     /* Only a judge may re-enter a ruling that was lost in a restore. The recovered copy comes from
      * the filer and is unsigned, so its claim that a judge made the ruling is not trusted. */
-    const bool may_decide = by == BY_JUDGE || (to == COURT_ACCEPTED &&
-                                               suit_request_is_appeal_or_enforcement(d->filing));
+    const bool may_decide =
+        by == BY_JUDGE || (to == COURT_ACCEPTED && suit_request_is_for_clerk(d->filing));
     if (d->filing->parent_filing_id != 0 && d->filing->state == COURT_RECEIVED && may_decide) {
         d->filing->state = to; /* restores the request's outcome: granted, refused or registered */
         return GZ_OK;

@@ -21,15 +21,22 @@ static const struct bytes withdrawal = BYTES_LIT("withdrawal");
  * property is frozen without a ruling. */
 bool suit_request_needs_ruling(const struct filing_row *suit, struct bytes kind)
 {
-    if (spaced_list_contains_word(BYTES_LIT("preservation appeal enforcement settlement"), kind))
+    if (spaced_list_contains_word(
+            BYTES_LIT("preservation appeal enforcement enforcement_statement settlement"), kind))
         return true;
     return spaced_list_contains_word(BYTES_LIT("withdrawal amendment"), kind) &&
            suit->state == COURT_ACCEPTED;
 }
 
-bool suit_request_is_appeal_or_enforcement(const struct filing_row *request)
+bool suit_request_is_for_clerk(const struct filing_row *request)
 {
-    return spaced_list_contains_word(BYTES_LIT("appeal enforcement"), bytes_str(request->kind));
+    return spaced_list_contains_word(BYTES_LIT("appeal enforcement"), bytes_str(request->kind)) ||
+           suit_request_is_statement(request);
+}
+
+bool suit_request_is_statement(const struct filing_row *request)
+{
+    return strcmp(request->kind, "enforcement_statement") == 0;
 }
 
 bool suit_request_is_settlement(const struct filing_row *request)
@@ -79,10 +86,9 @@ static enum gz_err add_ruling_notice_to_suit_docket(struct request_ruling_contex
     DEFER(json_unref) json_t *more = json_pack("{s:s}", "result", r->request->kind);
     struct docket_entry_draft e = *r->ruling;
     const bool                is_granted = r->request->state == COURT_ACCEPTED;
-    const char               *word = suit_request_is_appeal_or_enforcement(r->request)
-                                         ? (is_granted ? "已登记" : "不予受理")
-                                         : (is_granted ? "准许" : "不准许");
-    char                      text[FILING_REFERENCE_MAX + 64];
+    const char *word = suit_request_is_for_clerk(r->request) ? (is_granted ? "已登记" : "不予受理")
+                                                             : (is_granted ? "准许" : "不准许");
+    char        text[FILING_REFERENCE_MAX + 64];
     if (suit_request_is_settlement(r->request) && !is_granted && e.files == NULL) word = "不予调解";
     (void)snprintf(text, sizeof text, "%s %s", word, r->request->reference);
     e.code = "notice";
@@ -130,8 +136,7 @@ static enum gz_err update_suit_after_ruling_on_request(struct request_ruling_con
 {
     const char *kind = r->request->kind;
     if (r->request->state != COURT_ACCEPTED)
-        return suit_request_is_appeal_or_enforcement(r->request) ? strike_request_from_docket(r)
-                                                                 : GZ_OK;
+        return suit_request_is_for_clerk(r->request) ? strike_request_from_docket(r) : GZ_OK;
     if (strcmp(kind, "enforcement") == 0) return add_enforcement_docket_entry(r);
     if (strcmp(kind, "amendment") != 0) return GZ_OK;
     return suit_amendment_apply(&r->desk, r->request, r->ruling, &r->suit, r->status);

@@ -6,9 +6,11 @@
 
 /* Whether a filing of this kind about this suit has to wait for a ruling. */
 bool        suit_request_needs_ruling(const struct filing_row *suit, struct bytes kind);
-/* Whether the request is for an appeal or for enforcement. The court merely registers these,
+/* Whether the request is an appeal, or is about enforcement. The court merely registers these,
  * whereas a judge grants other requests. */
-bool        suit_request_is_appeal_or_enforcement(const struct filing_row *request);
+bool        suit_request_is_for_clerk(const struct filing_row *request);
+/* A statement of payments (履行情况说明) is registered, and cannot be refused. */
+bool        suit_request_is_statement(const struct filing_row *request);
 /* Updates a suit after the court has granted, registered or refused one of the plaintiff's
  * requests. request->state must already hold that outcome. The details for the suit's docket entry
  * are borrowed from `ruling`. Call inside a transaction. GZ_CONFLICT: the suit has already ended in

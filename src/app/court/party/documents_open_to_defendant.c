@@ -48,11 +48,12 @@ bool document_type_is_hidden_from_defendants(const char *document_type)
            !spaced_list_contains_word(others, bytes_str(document_type));
 }
 
-/* Applications for preservation and for enforcement are withheld from a defendant, because both
- * name property that he could move away. */
+/* Applications for preservation and for enforcement, and statements of payments, are withheld from
+ * a defendant, because they name property that he could move away. */
 bool filing_kind_is_hidden_from_defendants(const char *kind)
 {
-    return strcmp(kind, "preservation") == 0 || strcmp(kind, "enforcement") == 0;
+    return spaced_list_contains_word(BYTES_LIT("preservation enforcement enforcement_statement"),
+                                     bytes_str(kind));
 }
 
 /* Whether the docket entry is hidden from defendants. Proofs of service are hidden because they

@@ -325,6 +325,13 @@ static bool is_overtaken_by_judgment(const struct loan_history *h, const struct 
     return e != NULL && loan_event_days_since_1970(e) >= days_since_1970_or_zero(row->from);
 }
 
+/* Nobody looks for the assets of a debtor who has paid. */
+static bool seeks_leads_for_paid_debt(const struct loan_history *h, const struct deadline *row)
+{
+    return row->code == LAST_DAY_SLOW &&
+           date_is_known(loan_history_suit_by_reference(h, row->suit)->paid_on);
+}
+
 /* The bank is to withdraw a repaid suit, and has no reason to press the court in it. */
 static void silence_if_repaid(const struct loan_history *h, struct deadline *row)
 {
@@ -385,6 +392,7 @@ enum gz_err deadline_rows_calculate(const struct loan_history *history, struct d
     for (size_t i = 0; i < list.n; i++)
         if (!is_trial_deadline_of_remanded_case(history, &rows[i]) &&
             !is_overtaken_by_judgment(history, &rows[i]) &&
+            !seeks_leads_for_paid_debt(history, &rows[i]) &&
             !party_is_struck_out(history, loan_history_party_by_key(history, rows[i].party)))
             rows[all.n++] = rows[i];
     earliest_deadlines_revise_rows(history, day, &all);

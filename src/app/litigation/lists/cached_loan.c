@@ -158,6 +158,15 @@ static json_t *last_progress_json(struct last_progress p)
         PUT("what", p.what));
 }
 
+static bool is_court_untold(const struct loan_history *history, const char *reference)
+{
+    POOL_EACH(check, history->checks)
+        if ((check->kind == CHECK_COURT_UNTOLD || check->kind == CHECK_UPGRADE_SUM) &&
+            strcmp(check->suit, reference) == 0)
+            return true;
+    return false;
+}
+
 /* What a suit that was not drafted here had recovered earlier is unknown until somebody says. */
 static json_t *progress_and_cash_json(const struct loan_history *history, const char *reference,
                                       struct date day)
@@ -175,6 +184,7 @@ static json_t *progress_and_cash_json(const struct loan_history *history, const 
         PUT_IF(is_whole, "recovered", all.sum),
         PUT_IF(!is_whole && money_fen(least) > 0, "recovered_since", least),
         PUT_IF_ANY("last_progress", last_progress_json(last_progress_of_suit(history, suit, day))),
+        PUT_IF(is_court_untold(history, reference), "is_untold", (bool)true),
         PUT_IF(json_array_size(lacks) > 0, "lacks", json_incref(lacks)));
 }
 

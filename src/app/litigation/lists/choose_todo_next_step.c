@@ -168,6 +168,8 @@ const struct todo_next_step *next_step_for_todo_arising_from_docket(struct deadl
     const struct todo_next_step *step = NULL;
     /* The suit was entered, so the page of filings has no row for it. */
     if (task == DAY_CHANGED) return todo_next_step_by_id(NEXT_TELL_COURT);
+    if (r->has_suit_page && task == DAY_TELL_COURT)
+        step = next_step_for_open_motion(r->suit_state, MOTION_STATEMENT);
     if (r->has_suit_page && (task == DAY_ENFORCEABLE || task == DAY_UNSERVED))
         step = next_step_for_open_motion(r->suit_state, task == DAY_UNSERVED ? MOTION_AMENDMENT
                                                                              : MOTION_ENFORCEMENT);

@@ -17,6 +17,7 @@ app_sources += files(
   'todo_list.c',
   'todo_assignee_cache.c',
   'todo_next_step.c',
+  'todo_order.c',
   'choose_todo_next_step.c',
   'todo_row_text.c',
   'todo_stake.c',

@@ -692,6 +692,10 @@ static enum gz_err write_suit_row_json(void *ctx, const struct cached_suit *s)
         motion_state_if_not_yet_filed(&s->derived.motions, MOTION_ENFORCEMENT);
     if (application != 0)
         TRY(buf_add_all(x->out, ",\"application\":\"", motion_state_name(application), "\""));
+    const enum motion_state statement =
+        motion_state_if_not_yet_filed(&s->derived.motions, MOTION_STATEMENT);
+    if (statement != 0)
+        TRY(buf_add_all(x->out, ",\"statement\":\"", motion_state_name(statement), "\""));
     return append_debt_and_end_json_row(x, s->loan_id, s->reference);
 }
 

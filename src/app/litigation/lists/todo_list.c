@@ -11,6 +11,7 @@
 #include "app/litigation/lists/ended_suit_todo.h"
 #include "app/litigation/lists/missing_day_todos.h"
 #include "app/litigation/lists/settlement_todos.h"
+#include "app/litigation/lists/todo_order.h"
 #include "app/litigation/lists/todo_row_text.h"
 #include "app/litigation/deadline/earliest_deadlines.h"
 #include "base/chinese_date.h"
@@ -443,6 +444,8 @@ const enum daily_todo_kind todo_task_of_check[] = {[CHECK_SUM_STOPPED] = DAY_SUM
                                                    [CHECK_REMAINDER] = DAY_REMAINDER_CHECK,
                                                    [CHECK_OTHER_BORROWER] = DAY_OTHER_BORROWER,
                                                    [CHECK_EARLY_SERVICE] = DAY_EARLY_SERVICE,
+                                                   [CHECK_COURT_UNTOLD] = DAY_TELL_COURT,
+                                                   [CHECK_UPGRADE_SUM] = DAY_OLD_SUMS,
                                                    [CHECK_CLAIM_PAID] = DAY_CHANGED,
                                                    [CHECK_CLAIM_FELL] = DAY_CHANGED};
 
@@ -472,6 +475,25 @@ static enum gz_err add_discrepancy_todo(struct todo_list *l, const struct loan_d
     d->text.suit = 0;
     TRY(todo_list_store_text(l, discrepancy->suit, &d->text.suit));
     return todo_list_store_bytes(l, buf_bytes(&description), &d->text.details);
+}
+
+/* A sale cannot be undone, so the task is due at once if an auction is ahead. */
+static enum gz_err add_statement_todo(struct todo_list *l, const struct loan_deadlines_view *loan,
+                                      const struct discrepancy_to_verify *check)
+{
+    static const struct motion_to_meet_deadline statement = {LAST_DAY_CODES, MOTION_STATEMENT,
+                                                             "起草履行情况说明"};
+    TRY(add_todo_about_judgment(
+        l, loan, check->suit,
+        (struct daily_todo_group){DAY_TELL_COURT, .waiting_since = check->since}));
+    struct todo_item *d = todo_list_at(l, todo_list_size(l) - 1);
+    d->motion = &statement;
+    if (date_is_known(check->due_on)) {
+        d->group = TODOS_DUE;
+        d->urgency = TODO_RED;
+        d->due_on = check->due_on;
+    }
+    return todo_list_store_text(l, check->says, &d->text.details);
 }
 
 /* Adds the to-do items that follow a judgment. The task of enforcing the judgment is left out once
@@ -604,6 +626,8 @@ enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view
     }
     POOL_EACH(check, loan->history->checks) {
         if (check->kind == CHECK_UPGRADE_STOP) l->old_stops_n++;
+        else if (check->kind == CHECK_UPGRADE_SUM) l->old_sums_n++;
+        else if (check->kind == CHECK_COURT_UNTOLD) TRY(add_statement_todo(l, loan, check));
         else TRY(add_discrepancy_todo(l, loan, check));
     }
     const struct daily_todo_group unclear = {DAY_PARTY_UNCLEAR,
@@ -613,44 +637,6 @@ enum gz_err todo_list_add_deadlines(void *list, const struct loan_deadlines_view
 }
 
 /* --- sorting the to-do list for display ------------------------------------------------------- */
-
-enum { RANKS = 6 };
-
-/* Orders to-do items by group, then tasks before deadlines, then by urgency and date. Today's items
- * come before overdue items, so that a long backlog cannot hide them. */
-int todos_compare_rows(const struct todo_item *a, const struct todo_item *b, struct date today)
-{
-    const struct todo_item *const both[] = {a, b};
-    int64_t                       rank[2][RANKS];
-    for (size_t i = 0; i < 2; i++) {
-        const struct todo_item *d = both[i];
-        const int64_t day = d->due_on.year * 10000 + d->due_on.month * 100 + d->due_on.day;
-        const bool    is_today = memcmp(&d->due_on, &today, sizeof today) == 0;
-        const int64_t own[RANKS] = {
-            d->group, !d->is_pending_task, d->urgency != TODO_RED, !is_today, day, d->task};
-        memcpy(rank[i], own, sizeof own);
-    }
-    for (size_t i = 0; i < RANKS; i++)
-        if (rank[0][i] != rank[1][i]) return rank[0][i] < rank[1][i] ? -1 : 1;
-    const int order = strcmp(a->code, b->code);
-    return order != 0 ? order : strcmp(a->next_step->key, b->next_step->key);
-}
-
-bool todos_share_display_row(const struct todo_item *a, const struct todo_item *b)
-{
-    return todos_compare_rows(a, b, a->due_on) == 0;
-}
-
-static int compare_todos(const void *x, const void *y, void *list)
-{
-    const struct todo_list *l = list;
-    const struct todo_item *a = x, *b = y;
-    int                     order = todos_compare_rows(a, b, l->today);
-    if (order == 0)
-        order = strcmp(todo_list_text_at(l, a->text.time_of_day),
-                       todo_list_text_at(l, b->text.time_of_day));
-    return order != 0 ? order : (a->loan_id > b->loan_id) - (a->loan_id < b->loan_id);
-}
 
 void todo_list_filter(struct todo_list *l,
                       bool (*is_kept)(const void *ctx, const struct todo_item *d), const void *ctx)
@@ -717,11 +703,12 @@ enum gz_err todo_list_sort_and_finish(struct todo_list *l)
 {
     struct loans_ready_to_sue_summary rest = {0};
     drop_tasks_duplicating_deadline_todos(l);
-    if (l->items.n > 0)
-        qsort_r(l->items.p, todo_list_size(l), sizeof(struct todo_item), compare_todos, l);
+    todo_order_sort(l);
     if (account_role_allows(l->viewer, ACT_SUIT_DRAFT)) TRY(sum_loans_ready_to_sue(l, &rest));
     TRY(todo_list_add_summary_of_tasks(
         l, &(struct daily_todo_group){.kind = DAY_OLD_STOPS, .tasks_n = l->old_stops_n}));
+    TRY(todo_list_add_summary_of_tasks(
+        l, &(struct daily_todo_group){.kind = DAY_OLD_SUMS, .tasks_n = l->old_sums_n}));
     TRY(todo_list_add_summary_of_tasks(
         l, &(struct daily_todo_group){.kind = DAY_LACKS_DAYS, .tasks_n = l->undated_n}));
     return todo_list_add_summary_of_tasks(

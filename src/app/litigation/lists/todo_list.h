@@ -45,6 +45,7 @@ struct todo_list {
     struct loans_ready_to_sue_summary
            suable_summary; /* totals of the loans that could be sued today */
     size_t old_stops_n;    /* the suits whose sum only an upgrade has stopped */
+    size_t old_sums_n;     /* the suits whose enforced sum an upgrade has corrected */
     size_t undated_n;      /* the suits that lack a needed day */
     bool   are_suits_sorted;
 };
@@ -84,11 +85,6 @@ enum gz_err todo_list_add_summary_of_tasks(struct todo_list *l, const struct dai
 
 void todo_list_filter(struct todo_list *l,
                       bool (*is_kept)(const void *ctx, const struct todo_item *d), const void *ctx);
-
-/* Orders items by their groups and days. */
-int  todos_compare_rows(const struct todo_item *a, const struct todo_item *b, struct date today);
-/* Returns true if two items are displayed in one row. The sorted list has them side by side. */
-bool todos_share_display_row(const struct todo_item *a, const struct todo_item *b);
 
 /* Returns true if the account is the current user's. Never compare the IDs directly: this function
  * also notes in l->dependent_accounts that the account needs a personal list and cannot use a

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/lists/memo_todos.h"
+#include "app/litigation/lists/todo_order.h"
 
 /* An undated task about a right ranks with the deadlines that are this many days away. */
 enum { UNDATED_RIGHT_DAYS = 8 };
@@ -19,7 +20,7 @@ static const uint64_t money_tasks =
     DAY_BIT(DAY_AWAITING_MONEY) | DAY_BIT(DAY_MONEY_EXPECTED) | DAY_BIT(DAY_AGREEMENT) |
     DAY_BIT(DAY_SUM_STOPPED) | DAY_BIT(DAY_OLD_STOPS) | DAY_BIT(DAY_BALANCE_REVIEW) |
     DAY_BIT(DAY_REMAINDER_CHECK) | DAY_BIT(DAY_ENFORCEABLE) | DAY_BIT(DAY_REMAINDER) |
-    DAY_BIT(DAY_EARLY_SERVICE);
+    DAY_BIT(DAY_EARLY_SERVICE) | DAY_BIT(DAY_TELL_COURT) | DAY_BIT(DAY_OLD_SUMS);
 
 static enum todo_stake stake_whatever_the_day(const struct todo_item *d)
 {

@@ -9,5 +9,6 @@ app_sources += files(
   'motion_review.c',
   'motion_official_seals.c',
   'motion_state_transition.c',
+  'kinds/enforcement_statement.c',
 )
 subdir('kinds')

@@ -30,7 +30,7 @@ static const struct motion_kind_definition *const kinds[MOTION_KINDS] = {
     [MOTION_WITHDRAWAL] = &withdrawal_rules, [MOTION_PRESERVATION] = &preservation_rules,
     [MOTION_APPEAL] = &appeal_rules,         [MOTION_ENFORCEMENT] = &enforcement_rules,
     [MOTION_SETTLEMENT] = &settlement_rules, [MOTION_OPINION] = &opinion_rules,
-    [MOTION_REPLY] = &reply_rules,
+    [MOTION_REPLY] = &reply_rules,           [MOTION_STATEMENT] = &statement_rules,
 };
 
 const char *motion_kind_code(enum motion_kind kind)
@@ -57,7 +57,7 @@ bool motion_kind_from_code(struct bytes code, enum motion_kind *out)
 
 static bool motion_states_judged_debt(enum motion_kind kind)
 {
-    return kind == MOTION_ENFORCEMENT || kind == MOTION_PRESERVATION;
+    return kind == MOTION_ENFORCEMENT || kind == MOTION_PRESERVATION || kind == MOTION_STATEMENT;
 }
 
 /* A draft is checked as of its own day, on which a later stop or balance changes no figure. */

@@ -19,6 +19,7 @@ enum motion_kind {
     MOTION_SETTLEMENT, /* The request to confirm a repayment plan in a court settlement (调解书). */
     MOTION_OPINION,    /* The bank's comments (质证意见) on the defendants' exhibits. */
     MOTION_REPLY,      /* the reply to a challenge of jurisdiction */
+    MOTION_STATEMENT,  /* The statement of payments (履行情况说明) for the enforcing court. */
     MOTION_KINDS
 };
 /* Returns the code under which this kind of motion is filed, such as "appeal". motion_kind_title

@@ -125,6 +125,14 @@ enum gz_err motion_abandon_filing(const struct motion_action_context *w, bool *i
     return filing_abandon(w->l->db, &f, is_abandoned, w->why);
 }
 
+/* The loan's property includes the things that a motion asks to freeze, and its tasks depend on
+ * what the enforcing court was told. A filing's own progress marks the loan by itself. */
+static bool changes_loan_history(enum motion_kind kind, enum motion_state to)
+{
+    return kind == MOTION_PRESERVATION ||
+           (to == MOTION_COUNTER && (kind == MOTION_ENFORCEMENT || kind == MOTION_STATEMENT));
+}
+
 enum gz_err motion_transition_store(struct motion_action_context   *w,
                                     const struct motion_transition *t)
 {
@@ -133,8 +141,8 @@ enum gz_err motion_transition_store(struct motion_action_context   *w,
     const enum gz_err e = motion_row_put(w->l->db, &w->motion.row);
     if (e == GZ_CONFLICT) return refuse(w->why, e, "本申请刚由他人办理：请刷新页面后查看");
     TRY(e);
-    /* The loan's property includes the things that such a motion names. */
-    if (w->motion.kind == MOTION_PRESERVATION) TRY(loan_mark_changed(w->l->db, w->suit->matter_id));
+    if (changes_loan_history(w->motion.kind, t->to))
+        TRY(loan_mark_changed(w->l->db, w->suit->matter_id));
     return audit_motion_transition(w, t);
 }
 

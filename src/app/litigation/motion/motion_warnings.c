@@ -48,7 +48,8 @@ enum gz_err motion_warnings_list(const struct motion *m, const struct motion_loa
                                  json_t **out)
 {
     DEFER(json_unref) json_t *warnings = json_deep_copy(json_object_get(m->text, "notices"));
-    if (m->kind == MOTION_ENFORCEMENT && (m->state == MOTION_DRAFT || m->state == MOTION_REVIEW))
+    if ((m->kind == MOTION_ENFORCEMENT || m->kind == MOTION_STATEMENT) &&
+        (m->state == MOTION_DRAFT || m->state == MOTION_REVIEW))
         TRY(warn_of_unconfirmed_judgments(&basis->suit, warnings));
     return json_assign_or_fail_if_null(out, json_incref(warnings));
 }

@@ -1,7 +1,9 @@
 /* What an application for enforcement asks, says and brings, in the prescribed words. */
 #include "app/litigation/motion/motion_kinds_fixture.h"
+#include "app/litigation/motion/stored_motion.h"
 #include "app/litigation/officer_answers.h"
 #include "app/litigation/settings/electronic_service.h"
+#include "base/beijing.h"
 
 static void enter_judged(struct sued *x, enum gz_err (*step)(struct judgment_entry_request *),
                          const char  *answers)
@@ -444,6 +446,79 @@ static void a_shop_and_a_firm_are_named_as_in_the_complaint(void **)
         "被申请人：建达公司，统一社会信用代码91B，住所地西街2号，法定代表人周建（执行董事），联系电话不详\n");
 }
 
+/* Stores x->text as an application that was handed in today. */
+static void hand_in_application(struct sued *x)
+{
+    DEFER(motion_fini) struct motion m = {
+        .row = {.suit_id = x->suit.id,
+                .reference = "S-M1",
+                .kind = "enforcement",
+                .state = MOTION_COUNTER,
+                .drafted_by = x->officer.id,
+                .drafted_ms = time_to_ms(beijing_midnight(day_of_text(x->today))) + 36000000},
+        .drafted = json_pack("{s:O}", "text", x->text),
+        .history = json_pack("[{s:s}]", "on", x->today)};
+    assert_ok(motion_encrypt_text(&x->l, &x->suit, &m));
+    assert_ok(motion_encrypt_history(&x->l, &x->suit, &m));
+    assert_ok(db_begin(x->l.db));
+    assert_ok(motion_row_put(x->l.db, &m.row));
+    assert_ok(db_commit(x->l.db));
+    court_enters(x, "enforcement", x->today, "");
+}
+
+/* Returns what the check of this kind says, or "", until the next call. */
+static const char *task_says(struct sued *x, enum discrepancy_kind kind)
+{
+    struct motion_suit_context          m = suit_today(x);
+    struct buf                          says = {0};
+    const struct discrepancy_to_verify *task = discrepancy_find_in_history(m.history, kind, "");
+    if (task != NULL) assert_ok(buf_add_str(&says, task->says));
+    assert_ok(keep_why(x, &m, GZ_OK, &says));
+    return x->why;
+}
+
+/* Such an application has no list of payments. Its sheet ends with this total. */
+static void apply_under_earlier_release(struct sued *x, const char *total)
+{
+    judge_case(x);
+    enter_judged(x, enter_judgment, "{" AS_STATED "}");
+    x->today = "2025-05-06";
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    assert_string_equal(text_at(x, "line/amount"), "106117.50");
+    json_object_del(x->text, "told");
+    json_object_set_new(json_path_get(x->text, "papers/1"), "rows",
+                        json_pack("[[ssssss]]", "", "申请执行的合计", "", "", "", total));
+    hand_in_application(x);
+    x->today = "2025-06-06";
+}
+
+static void an_application_that_todays_rules_confirm_raises_no_task(void **state)
+{
+    struct sued *x = sued_open(state);
+    apply_under_earlier_release(x, "106,118.50元");
+    assert_string_equal(task_says(x, CHECK_UPGRADE_SUM), "");
+    repay_note(x, "2025-05-20", "900.00", "0.00");
+    assert_string_equal(task_says(x, CHECK_UPGRADE_SUM), "");
+    assert_string_equal(task_says(x, CHECK_COURT_UNTOLD), "");
+    repay_note(x, "2025-05-21", "200.00", "0.00");
+    assert_string_equal(task_says(x, CHECK_COURT_UNTOLD), "还款 1,100.00 元尚未告知法院。");
+}
+
+static void an_application_that_todays_rules_correct_joins_the_upgrades_list(void **state)
+{
+    struct sued *x = sued_open(state);
+    apply_under_earlier_release(x, "106,150.00元");
+    assert_string_equal(task_says(x, CHECK_UPGRADE_SUM),
+                        "按升级后的规则，执行申请书多算 32.50 元。");
+    assert_string_equal(task_says(x, CHECK_COURT_UNTOLD), "");
+    compose_motion(x, MOTION_STATEMENT, "{}");
+    assert_says(text_at(x, LETTER), "经申请人重新核算，截至2025年6月6日，");
+    assert_sheet_adds_up(x);
+    repay_note(x, "2025-05-20", "200000.00", "0.00");
+    assert_string_equal(task_says(x, CHECK_UPGRADE_SUM), "");
+    assert_says(task_says(x, CHECK_COURT_UNTOLD), "欠款已结清");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -459,6 +534,8 @@ int main(int argc, char **argv)
         SUED_TEST(a_new_paper_has_todays_head_agents_and_address),
         SUED_TEST(only_another_word_on_electronic_service_needs_new_papers),
         SUED_TEST(enforcement_brings_the_licence_from_the_settings),
+        SUED_TEST(an_application_that_todays_rules_confirm_raises_no_task),
+        SUED_TEST(an_application_that_todays_rules_correct_joins_the_upgrades_list),
         cmocka_unit_test(a_shop_and_a_firm_are_named_as_in_the_complaint),
     };
     assert(argc > 1);

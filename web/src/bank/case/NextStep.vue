@@ -6,7 +6,7 @@ import { daysBetween, longDate } from '../../common/format'
 import { session } from '../../common/session'
 import LegalBasis from '../deadlines/LegalBasis.vue'
 import { NEAR_DAYS, type NextCaseStep } from '../deadlines/types'
-import { APPLICATION_PACKAGE, isApproved } from '../motions/applications'
+import { APPLICATION, STATEMENT, isApproved, isUnfiled, packageOf } from '../motions/applications'
 import { hasPendingMotionDecision, performMotionAction } from '../motions/motions'
 import DownloadPackages from '../suits/DownloadPackages.vue'
 import ActionButtons from '../ui/ActionButtons.vue'
@@ -60,12 +60,14 @@ const resolve = (action: CaseAction): CaseAction | undefined => {
     one.key === key || (key === 'balance' && one.key === 'deducted')
   return all.find((one) => answers(one) && isUrged(one)) ?? (isElsewhere ? action : undefined)
 }
-/** The approved application for enforcement, if the step is about it. Its own next act leads. */
+const code = computed(() => row.value?.code ?? props.next.todo?.code ?? '')
+const paper = computed(() => (code.value === 'tell_court' ? STATEMENT : APPLICATION))
+/** The approved paper for the enforcing court, if the step is about it. Its own next act leads. */
 const application = computed(() =>
-  ['enforce', 'enforceable', 'motion'].includes(row.value?.code ?? props.next.todo?.code ?? '')
+  ['enforce', 'enforceable', 'motion', 'tell_court'].includes(code.value)
     ? theCase.motions?.motions.find(
         (one) =>
-          one.kind === 'enforcement' && isApproved(one.state) && !hasPendingMotionDecision(one),
+          one.kind === paper.value.kind && isApproved(one.state) && !hasPendingMotionDecision(one),
       )
     : undefined,
 )
@@ -75,9 +77,12 @@ const applicationAct = computed(() => {
   )
   return urged && { ...urged, route: 'motions' as const }
 })
+const isDraftedAlready = ({ key }: CaseAction) =>
+  key === STATEMENT.kind &&
+  theCase.motions?.motions.some((one) => one.kind === key && isUnfiled(one))
 const acts = computed((): CaseAction[] => {
   const own = offered.value.flatMap((action, i) => {
-    const one = resolve(action)
+    const one = isDraftedAlready(action) ? undefined : resolve(action)
     return one ? [{ ...one, main: i === 0 && !applicationAct.value }] : []
   })
   return applicationAct.value ? [applicationAct.value, ...own] : own
@@ -127,7 +132,7 @@ const day = computed(() =>
       <DownloadPackages
         v-if="applicationAct?.key === 'counter'"
         :references="[theCase.page.reference]"
-        :kind="APPLICATION_PACKAGE"
+        :kind="packageOf(paper)"
       />
       <MenuButton
         v-if="entries.length"

@@ -6,20 +6,63 @@ import { sendAction } from '../ui/send-action'
 import { askedFields, type FilesByField, type PageAction, type Values } from '../ui/types'
 import { motionApiUrl, type Motion } from './motions'
 
-/** The steps of one suit's application for enforcement, for runs over many (suits/case-run.ts). */
+/** The steps of one suit's paper for the enforcing court, for runs over many (suits/case-run.ts). */
+
+export interface Paper {
+  kind: Motion['kind']
+  /** Its name on buttons, its name in a sentence, and that of its download. */
+  title: string
+  name: string
+  papers: string
+  downloadButton: string
+  /** Whether a case needs it, and what is said of one that does not. */
+  isDue: (row: SuitListRow) => boolean
+  notDue: string
+  /** The rows of a selection that take part. */
+  takesPart: (row: SuitListRow) => boolean
+  stateOf: (row: SuitListRow) => string | undefined
+}
+export const APPLICATION: Paper = {
+  kind: 'enforcement',
+  title: '执行申请书',
+  name: '申请书',
+  papers: '执行材料',
+  downloadButton: '下载执行材料',
+  isDue: awaitsEnforcement,
+  notDue: '不在待申请执行阶段：请在案件页办理',
+  // Other decided cases take part, so that each says why it cannot be enforced yet.
+  takesPart: ({ view }) => view === 'judged',
+  stateOf: ({ suit }) => suit?.application,
+}
+const needsStatement = ({ suit }: SuitListRow) => !!(suit?.is_untold || suit?.statement)
+export const STATEMENT: Paper = {
+  kind: 'enforcement_statement',
+  title: '履行情况说明',
+  name: '说明',
+  papers: '履行情况说明',
+  downloadButton: '下载履行情况说明',
+  isDue: needsStatement,
+  notDue: '没有待告知法院的变动',
+  takesPart: needsStatement,
+  stateOf: ({ suit }) => suit?.statement,
+}
+export const PAPERS = [APPLICATION, STATEMENT]
 
 const UNFILED = ['draft', 'review', 'returned', 'approved', 'sending', 'untaken']
 export const isApproved = (state?: string): boolean => state === 'approved' || state === 'untaken'
 
-const readApplication = async (id: string) => {
+export const isUnfiled = ({ state }: Motion): boolean => UNFILED.includes(state)
+
+const readApplication = async (id: string, paper: Paper) => {
   const { motions, offers } = await getDataOrThrow(
     bank.GET('/api/suits/{id}/motions', { params: { path: { id } } }),
   )
-  const offer = offers.find(({ kind }) => kind === 'enforcement')
+  const offer = offers.find(({ kind }) => kind === paper.kind)
   return {
-    motion: motions.find(({ kind, state }) => kind === 'enforcement' && UNFILED.includes(state)),
+    motion: motions.find((one) => one.kind === paper.kind && isUnfiled(one)),
     offer,
-    covered: offer?.drafted_with && `同案合同 ${offer.drafted_with} 的申请书已包括本笔贷款`,
+    name: paper.name,
+    covered: offer?.drafted_with && `同案合同 ${offer.drafted_with} 的${paper.name}已包括本笔贷款`,
   }
 }
 type Application = Awaited<ReturnType<typeof readApplication>>
@@ -54,33 +97,33 @@ const isDownloaded = ({ story }: Motion) =>
   story.find(({ code }) => code === 'downloaded' || code === 'drafted')?.code === 'downloaded'
 
 /** The court may have a downloaded application, and a new version would replace its text. */
-const refuseIfOutdatedAfterDownload = (motion?: Motion) => {
+const refuseIfOutdatedAfterDownload = (name: string, motion?: Motion) => {
   if (motion?.outdated && isDownloaded(motion))
     throw new Error(
-      '申请书下载后已过时：已提交法院的，请在案件页登记；尚未提交的，请在案件页重新起草',
+      `${name}下载后已过时：已提交法院的，请在案件页登记；尚未提交的，请在案件页重新起草`,
     )
 }
 
-const draftAnew = (motion: Motion) => {
-  refuseIfOutdatedAfterDownload(motion)
+const draftAnew = (name: string, motion: Motion) => {
+  refuseIfOutdatedAfterDownload(name, motion)
   const redraft = motion.acts.find(({ key }) => key === 'draft')
   if (!redraft) throw new Error(motion.outdated)
   return sendMotionAction(motion, 'draft', knownAnswers(redraft))
 }
 
 /**
- * Drafts the application, or an outdated one again, and submits it for review. A case outside the
- * stage 待申请执行 only says why: the bank may have decided not to enforce it.
+ * Drafts the paper, or an outdated one again, and submits it for review. A case that does not need
+ * it only says why: the bank may have decided not to enforce it.
  */
-export const draftApplication = async (row: SuitListRow): Promise<string | void> => {
+export const draftApplication = async (row: SuitListRow, paper: Paper): Promise<string | void> => {
   const suit = row.key
-  const { motion, offer, covered } = await readApplication(suit)
-  if (!awaitsEnforcement(row)) throw new Error(offer?.why ?? '不在待申请执行阶段：请在案件页办理')
+  const { motion, offer, covered, name } = await readApplication(suit, paper)
+  if (!paper.isDue(row)) throw new Error(offer?.why ?? paper.notDue)
   if (motion?.state === 'returned') throw new Error(`已退回，请在案件页修改：${motion.note ?? ''}`)
-  if (motion && !motion.outdated && motion.state !== 'draft') return `申请书${motion.label}`
+  if (motion && !motion.outdated && motion.state !== 'draft') return `${name}${motion.label}`
   if (motion)
     return void (await sendMotionAction(
-      motion.outdated ? await draftAnew(motion) : motion,
+      motion.outdated ? await draftAnew(name, motion) : motion,
       'submit',
     ))
   if (covered) return covered
@@ -90,21 +133,21 @@ export const draftApplication = async (row: SuitListRow): Promise<string | void>
   await sendMotionAction(drafted.motion, 'submit')
 }
 
-const approvedMotion = ({ motion, offer, covered }: Application): Motion => {
-  if (!motion) throw new Error(covered || (offer?.why ?? '尚未起草申请书'))
-  if (!isApproved(motion.state)) throw new Error(`申请书当前状态为“${motion.label}”`)
+const approvedMotion = ({ motion, offer, covered, name }: Application): Motion => {
+  if (!motion) throw new Error(covered || (offer?.why ?? `尚未起草${name}`))
+  if (!isApproved(motion.state)) throw new Error(`${name}当前状态为“${motion.label}”`)
   if (motion.outdated) throw new Error(motion.outdated)
   return motion
 }
 
-export const APPLICATION_PACKAGE: PackageKind = {
-  name: '执行材料',
-  button: '下载执行材料',
+export const packageOf = (paper: Paper): PackageKind => ({
+  name: paper.papers,
+  button: paper.downloadButton,
   fetch: async (suit, batch) => {
-    const motion = approvedMotion(await readApplication(suit))
+    const motion = approvedMotion(await readApplication(suit, paper))
     return getBlob(`${motionApiUrl(motion)}/package`, { method: 'POST', body: '{}' }, batch)
   },
-}
+})
 
 /**
  * The entry ends the deadline for enforcement. An application that was approved only after the
@@ -112,20 +155,25 @@ export const APPLICATION_PACKAGE: PackageKind = {
  */
 export const handInApplication = async (
   { key: suit }: SuitListRow,
+  paper: Paper,
   values: Values,
   files: FilesByField,
 ): Promise<string | void> => {
-  const application = await readApplication(suit)
+  const application = await readApplication(suit, paper)
   if (!application.motion && application.covered) return application.covered
-  refuseIfOutdatedAfterDownload(application.motion)
+  refuseIfOutdatedAfterDownload(paper.name, application.motion)
   const motion = approvedMotion(application)
-  if (!isDownloaded(motion)) throw new Error('尚未下载执行材料：确已提交法院的，请在案件页登记')
+  if (!isDownloaded(motion))
+    throw new Error(`尚未下载${paper.papers}：确已提交法院的，请在案件页登记`)
   await sendMotionAction(motion, 'counter', values, files)
 }
 
-export const sendApplicationOnline = async ({ key: suit }: SuitListRow): Promise<string | void> => {
-  const application = await readApplication(suit)
-  if (application.motion?.state === 'sending') return `申请书${application.motion.label}`
+export const sendApplicationOnline = async (
+  { key: suit }: SuitListRow,
+  paper: Paper,
+): Promise<string | void> => {
+  const application = await readApplication(suit, paper)
+  if (application.motion?.state === 'sending') return `${paper.name}${application.motion.label}`
   if (!application.motion && application.covered) return application.covered
   await sendMotionAction(approvedMotion(application), 'file')
 }

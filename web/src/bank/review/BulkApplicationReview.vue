@@ -14,7 +14,7 @@ import PageHeader from '../ui/PageHeader.vue'
 import type { PageAction } from '../ui/types'
 import { awaitsBulkReview, obstacleToBulkApproval } from './applications'
 
-/** Shows the waiting applications for enforcement in one table, and approves the ticked ones. */
+/** Shows the waiting papers for the enforcing courts in one table, and approves the ticked ones. */
 interface Row {
   motion: Motion
   isTicked: boolean
@@ -67,13 +67,14 @@ const ready = computed(() => ticked.value.filter((row) => !unconfirmedOf(row).le
 
 const approval = computed((): PageAction => {
   const motions = ready.value.map(({ motion }) => motion)
+  const amounts = motions.flatMap(({ amount }) => amount ?? [])
   const left = ticked.value.length - motions.length
   const after = motions.map(({ acts }) => acts.find(({ key }) => key === 'approve')?.says ?? '')
   return {
     key: `approve ${motions.map(({ reference }) => reference).join()}`,
     name: `批准 ${motions.length} 件`,
     says: [
-      `申请金额合计 ${describeAmountTotal(motions.map(({ amount }) => amount))}。`,
+      amounts.length ? `申请金额合计 ${describeAmountTotal(amounts)}。` : '',
       left ? `另有 ${left} 件的提醒未确认，不在其中。` : '',
       ...new Set(after),
       '每件均记录由您批准，立即生效。',
@@ -157,7 +158,8 @@ const approve = async () => {
             <p class="soft">{{ row.motion.drafted_by }}起草</p>
             <p>
               <a :href="motionDocumentUrl(row.motion, 0)" target="_blank" rel="noopener"
-                >申请书<span class="sr">（新窗口）</span></a
+                >{{ row.motion.kind === 'enforcement' ? '申请书' : row.motion.title
+                }}<span class="sr">（新窗口）</span></a
               >&ensp;<span v-if="row.isApproved">已批准</span>
               <RouterLink v-else :to="motionReviewPath(row.motion)">逐件复核</RouterLink>
             </p>

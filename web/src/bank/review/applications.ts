@@ -1,8 +1,8 @@
 import { hasPendingMotionDecision, type Motion } from '../motions/motions'
 
-/** An application for enforcement that this user may approve or return now. */
+/** A paper for the enforcing court that this user may approve or return now. */
 export const awaitsBulkReview = (motion: Motion): boolean =>
-  motion.kind === 'enforcement' &&
+  (motion.kind === 'enforcement' || motion.kind === 'enforcement_statement') &&
   motion.state === 'review' &&
   motion.acts.some(({ key }) => key === 'return') &&
   !hasPendingMotionDecision(motion)

@@ -9,6 +9,7 @@ import ProgressMenu from '../progress/ProgressMenu.vue'
 import type { ProgressStep } from '../progress/table'
 import { mayStartCollection } from '../robots/attention-counts'
 import type { RobotCollectionRequest } from '../robots/collection-request'
+import { PAPERS } from '../motions/applications'
 import BulkApplications from './BulkApplications.vue'
 import BulkHandIn from './BulkHandIn.vue'
 import BulkRedraft from './BulkRedraft.vue'
@@ -18,7 +19,6 @@ import { drafting } from './drafting'
 import {
   DECLARE_DUE,
   SUE_ON_BOOKS,
-  awaitsEnforcement,
   describeAmountTotal,
   isAtCourt,
   mayDownloadPackage,
@@ -70,7 +70,9 @@ const keysFor = (allows: (row: SuitListRow) => boolean) =>
 const toDownload = computed(() => keysFor(mayDownloadPackage))
 const toHandIn = computed(() => keysFor(mayHandIn))
 const hasMainStep = computed(() =>
-  props.chosen.some((row) => mayHandIn(row) || awaitsEnforcement(row) || row.suit?.is_changed),
+  props.chosen.some(
+    (row) => mayHandIn(row) || PAPERS.some(({ isDue }) => isDue(row)) || row.suit?.is_changed,
+  ),
 )
 const hasFiled = computed(() => props.chosen.some(isAtCourt))
 const leadsToFiling = computed(
@@ -206,7 +208,13 @@ const clearDraftingResults = () => (drafting.results = [])
       >前往批量立案</el-button
     >
     <BulkRedraft :chosen="chosen" @changed="emit('changed')" />
-    <BulkApplications :chosen="chosen" @changed="emit('changed')" />
+    <BulkApplications
+      v-for="paper in PAPERS"
+      :key="paper.kind"
+      :paper="paper"
+      :chosen="chosen"
+      @changed="emit('changed')"
+    />
     <CaseRunStatus :selection="keys.join()" />
     <DownloadPackages v-if="toDownload.length" :references="toDownload" />
     <BulkHandIn

@@ -6,18 +6,17 @@ import ActionButtons from '../ui/ActionButtons.vue'
 import type { FilesByField, PageAction, Values } from '../ui/types'
 import DownloadPackages from './DownloadPackages.vue'
 import { CASES_MAX, caseRun, runForCases } from './case-run'
-import { awaitsEnforcement, type SuitListRow } from './rows'
+import type { SuitListRow } from './rows'
 
-/** The steps of the applications for enforcement, for the chosen cases in 待申请执行. */
-const props = defineProps<{ chosen: SuitListRow[] }>()
+/** The steps of one kind of paper for the enforcing court, for the chosen cases that need it. */
+const props = defineProps<{ chosen: SuitListRow[]; paper: applications.Paper }>()
 const emit = defineEmits<{ changed: [] }>()
 
-/** Other decided cases take part, so that each says why it cannot be enforced yet. */
 const cases = computed(() =>
-  props.chosen.some(awaitsEnforcement) ? props.chosen.filter(({ view }) => view === 'judged') : [],
+  props.chosen.some(props.paper.isDue) ? props.chosen.filter(props.paper.takesPart) : [],
 )
 const approved = computed(() =>
-  cases.value.filter(({ suit }) => applications.isApproved(suit?.application)),
+  cases.value.filter((row) => applications.isApproved(props.paper.stateOf(row))),
 )
 const hasOnline = computed(() =>
   approved.value.some(({ suit }) => suit?.filed && !suit.is_at_counter),
@@ -25,17 +24,20 @@ const hasOnline = computed(() =>
 
 const borrowerOf = (suit: string) => cases.value.find(({ key }) => key === suit)?.borrower ?? suit
 
-const run = async (verb: string, step: (row: SuitListRow) => Promise<string | void>) => {
+const run = async (
+  verb: string,
+  step: (row: SuitListRow, paper: applications.Paper) => Promise<string | void>,
+) => {
   // A loan that another loan's application covers learns so only while that one is not yet filed.
-  const hasOwn = ({ suit }: SuitListRow) => Number(!!suit?.application)
+  const hasOwn = (row: SuitListRow) => Number(!!props.paper.stateOf(row))
   const inOrder = [...cases.value].sort((a, b) => hasOwn(a) - hasOwn(b))
-  await runForCases(verb, inOrder, step)
+  await runForCases(verb, inOrder, (row) => step(row, props.paper))
   emit('changed')
 }
 const HAND_IN: PageAction = {
   key: 'counter',
   name: '登记窗口提交',
-  says: '将已下载的执行申请书登记为已提交法院。收件日或凭证不同的，请分批勾选。',
+  says: `将已下载的${props.paper.title}登记为已提交法院。收件日或凭证不同的，请分批勾选。`,
   fields: [
     { key: 'on', label: '法院收件日', kind: 'date', hint: '以收件凭证所载日期为准。' },
     { key: 'proof', label: '收件凭证', kind: 'file', hint: '一份凭证用于各案，上传后存证。' },
@@ -44,12 +46,12 @@ const HAND_IN: PageAction = {
 const SEND: PageAction = {
   key: 'file',
   name: '提交法院',
-  says: '在线提交已批准的执行申请书。提交后不可修改。',
+  says: `在线提交已批准的${props.paper.title}。提交后不可修改。`,
 }
-/** The entry ends the deadline for enforcement, so one court's receipt must not serve another's. */
+/** The entry ends a deadline or a task, so one court's receipt must not serve another's. */
 const courtObstacle = computed(() => {
   const courts = new Set(
-    cases.value.flatMap(({ suit, court }) => (suit?.application ? [court] : [])),
+    cases.value.flatMap((row) => (props.paper.stateOf(row) ? [row.court] : [])),
   )
   return courts.size > 1 ? '案件分属不同法院：请按法院分批勾选' : undefined
 })
@@ -63,25 +65,27 @@ const filingActs = computed(() =>
 const file = async (action: PageAction, values: Values, files: FilesByField) => {
   if (action.key === SEND.key) return run('发出', applications.sendApplicationOnline)
   if (courtObstacle.value) throw new Error(courtObstacle.value)
-  await run('登记', (row) => applications.handInApplication(row, values, files))
+  await run('登记', (row, paper) => applications.handInApplication(row, paper, values, files))
   if (!caseRun.done && caseRun.refused.length) throw new Error('各案均未登记，原因见下方。')
 }
 </script>
 
 <template>
-  <span v-if="cases.length > CASES_MAX" class="note">执行申请每次最多办理 {{ CASES_MAX }} 件</span>
+  <span v-if="cases.length > CASES_MAX" class="note"
+    >{{ paper.title }}每次最多办理 {{ CASES_MAX }} 件</span
+  >
   <template v-else-if="cases.length">
     <el-button
       v-if="hasPermission('suit.draft')"
       :type="approved.length ? undefined : 'primary'"
       :disabled="caseRun.isRunning"
       @click="run('提交复核', applications.draftApplication)"
-      >起草执行申请书</el-button
+      >起草{{ paper.title }}</el-button
     >
     <template v-if="approved.length">
       <DownloadPackages
         :references="cases.map(({ key }) => key)"
-        :kind="applications.APPLICATION_PACKAGE"
+        :kind="applications.packageOf(paper)"
         :name-of="borrowerOf"
         is-primary
       />

@@ -22,6 +22,7 @@ const stages = computed(() => {
     ['any', '全部案件'],
     ['stopped', '欠款待核定'],
     ['undated', '日期不详'],
+    ['untold', '待告知执行法院'],
     ...[...there].sort(([a], [b]) => STAGES.indexOf(a) - STAGES.indexOf(b)),
   ])
   if (!names.has(props.filter.stage)) names.set(props.filter.stage, '所选阶段')

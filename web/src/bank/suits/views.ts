@@ -272,11 +272,15 @@ export const filterRows = (
   )
 }
 
-/** `any` selects all suits, `stopped` those with a stopped sum, and `undated` those that lack a day. */
+/**
+ * `any` selects all suits, `stopped` those with a stopped sum, `undated` those that lack a day, and
+ * `untold` those whose enforcing court does not know the present debt.
+ */
 export const isInStage = ({ suit, stage }: Row, wanted: string): boolean => {
   if (wanted === 'any') return !!suit
   if (wanted === 'stopped') return !!suit?.owed?.stopped
   if (wanted === 'undated') return !!suit?.lacks
+  if (wanted === 'untold') return !!suit?.is_untold
   // A court may set the hearing while the fee is still unpaid.
   return (
     stage === wanted || (['fee', 'supplement'].includes(wanted) && suit?.filed?.stage === wanted)

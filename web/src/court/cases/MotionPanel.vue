@@ -66,7 +66,8 @@ const docketStepForAssetFreeze = (asset: CaseMotion['things'][number]) => ({
       <StatusBadge tone="warn" plain>{{ request.late }}</StatusBadge>
     </p>
     <p v-if="request.amount && !request.changes.length">
-      金额 <b class="num">{{ formatYuan(request.amount) }}</b> 元
+      {{ request.kind === 'enforcement_statement' ? '原告称现尚欠' : '金额' }}
+      <b class="num">{{ formatYuan(request.amount) }}</b> 元
     </p>
     <table v-if="request.changes.length" class="grid" aria-label="变更内容">
       <thead>

@@ -6,4 +6,5 @@ app_sources += files(
   'repayment_settlement_store.c',
   'staff_judgment_entries.c',
   'stored_papers.c',
+  'told_debt.c',
 )

@@ -1,6 +1,7 @@
 #include "app/litigation/history/build/finished_suits.h"
 
 #include "app/litigation/history/build/case_identity.h"
+#include "app/litigation/history/build/enforcement_news.h"
 #include "app/litigation/history/build/loan_history.h"
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/confirmed_balance.h"
@@ -132,7 +133,8 @@ enum gz_err finished_suits_ask_other_loans(const struct litigation_context *l, i
     struct date withdrawn_on;
     POOL_EACH(suit, h->suits) {
         DEFER(other_loans_fini) struct other_loans x = {l, h, .asker_id = loan_id};
-        if (!case_identity_is_shared(suit) || !has_unreleased_freeze(h) ||
+        if (!case_identity_is_shared(suit) ||
+            !(has_unreleased_freeze(h) || enforcement_news_are_wanted(h, suit->reference)) ||
             !are_own_suits_over(h, h->day, &withdrawn_on))
             continue;
         TRY(ask_loans_of_case(&x, suit));

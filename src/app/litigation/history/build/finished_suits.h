@@ -8,6 +8,6 @@
 bool        finished_suits_are_all(const struct loan_history *h, struct date day,
                                    struct date *withdrawn_on);
 /* Sets `in_case.are_others_over` of each shared suit. It builds the other loans' histories, but
- * only for a loan that has a freeze and whose own suits are over. */
+ * only for a loan that has a freeze or an enforcement, and whose own suits are over. */
 enum gz_err finished_suits_ask_other_loans(const struct litigation_context *l, int64_t loan_id,
                                            struct loan_history *h);

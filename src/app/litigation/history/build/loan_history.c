@@ -3,6 +3,7 @@
 #include "app/litigation/history/acts/loan_sources.h"
 #include "app/litigation/history/build/case_identity.h"
 #include "app/litigation/history/build/earlier_history.h"
+#include "app/litigation/history/build/enforcement_news.h"
 #include "app/litigation/history/build/finished_suits.h"
 #include "app/litigation/history/build/shared_case.h"
 #include "app/litigation/history/doubts/history_doubts.h"
@@ -100,7 +101,11 @@ static enum gz_err build_loan_history(struct history_request r, const struct loa
     TRY(build_with_shared_cases(r, &s, out));
     if (r.is_alone || r.is_asked) return GZ_OK;
     TRY(case_identity_mark_shared(r.l, r.f->matter_id, *out));
-    return finished_suits_ask_other_loans(r.l, r.f->matter_id, *out);
+    TRY(finished_suits_ask_other_loans(r.l, r.f->matter_id, *out));
+    struct date                           withdrawn_on;
+    const struct enforcement_news_sources news = {
+        r.l, r.f, *out, finished_suits_are_all(*out, (*out)->day, &withdrawn_on)};
+    return enforcement_news_add_tasks(&news, *out);
 }
 
 /* --- the ways to ask for a history ------------------------------------------------------------ */

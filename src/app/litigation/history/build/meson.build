@@ -1,6 +1,7 @@
 app_sources += files(
   'case_identity.c',
   'earlier_history.c',
+  'enforcement_news.c',
   'finished_suits.c',
   'loan_history.c',
   'shared_case.c',

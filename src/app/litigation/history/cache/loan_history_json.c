@@ -112,13 +112,10 @@ static const struct json_field_to_member_mapping note_members[] = {
     OWN(loan_note_in_history, is_written_off, FLAG),
     {0}};
 static const struct json_field_to_member_mapping check_members[] = {
-    OWN(discrepancy_to_verify, kind, SMALL),
-    OWN(discrepancy_to_verify, suit, TEXT),
-    OWN(discrepancy_to_verify, record, TEXT),
-    OWN(discrepancy_to_verify, says, TEXT),
-    OWN(discrepancy_to_verify, since, DATE),
-    OWN(discrepancy_to_verify, amount, SUM),
-    {0}};
+    OWN(discrepancy_to_verify, kind, SMALL),  OWN(discrepancy_to_verify, suit, TEXT),
+    OWN(discrepancy_to_verify, record, TEXT), OWN(discrepancy_to_verify, says, TEXT),
+    OWN(discrepancy_to_verify, since, DATE),  OWN(discrepancy_to_verify, amount, SUM),
+    OWN(discrepancy_to_verify, due_on, DATE), {0}};
 /* The cached fields of a suit. No list page needs the unserved parties or the frozen assets, so
  * those are not cached. */
 static const struct json_field_to_member_mapping suit_members[] = {

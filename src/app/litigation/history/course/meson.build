@@ -10,6 +10,7 @@ app_sources += files(
   'presumed_effect.c',
   'property_fields.c',
   'received_decision.c',
+  'standing_measures.c',
   'suit_decision.c',
   'suit_progress.c',
   'suit_transfer.c',

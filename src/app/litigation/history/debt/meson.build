@@ -2,6 +2,7 @@ app_sources += files(
   'case_balances.c',
   'claim_beside_paper.c',
   'debt_json.c',
+  'direct_payments.c',
   'filed_claim.c',
   'loan_debt.c',
   'money_received_for_suit.c',

@@ -50,6 +50,8 @@ enum discrepancy_kind {
     CHECK_CLAIM_FELL,    /* entered_claim.h; its record is the newest balance */
     CHECK_SALE_OPEN,     /* The result of an auction, or the ruling on a sale, is not entered. */
     CHECK_OLD_PROPERTY,  /* A stored freeze or payment may be wrong. */
+    CHECK_COURT_UNTOLD,  /* enforcement_news.h */
+    CHECK_UPGRADE_SUM,   /* An upgrade has corrected a sum that the enforcing court has. */
 };
 /* One discrepancy or manual entry that a person must verify. An absent text is "". */
 struct discrepancy_to_verify {
@@ -61,6 +63,7 @@ struct discrepancy_to_verify {
     /* For conflicting dates (CHECK_DATE_CONFLICT): the dates that the court has reported, separated
      * by spaces. NULL for other kinds of item. The field is not stored in the history's cache. */
     const char            *court_dates;
+    struct date            due_on; /* for CHECK_COURT_UNTOLD: the day of the next auction, if any */
 };
 /* A reviewer's decision that a manually entered date overrides the dates that the court
  * reported. */

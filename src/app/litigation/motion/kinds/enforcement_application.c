@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/history/acts/staff_judgment_entries.h"
+#include "app/litigation/history/build/enforcement_news.h"
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/unknown_days.h"
@@ -578,6 +579,8 @@ static enum gz_err write_enforcement_application(struct motion_builder *d)
     else
         motion_add_reviewer_warning(
             d, json_string("没有财产线索：法院未查到财产的，将终结本次执行程序。"));
+    TRY(enforcement_news_note_application(d->context->history, d->context->suit->reference,
+                                          d->text));
     return add_enforcement_documents(d, &claim);
 }
 

@@ -43,7 +43,7 @@ struct motion_kind_definition {
 };
 extern const struct motion_kind_definition amendment_rules, evidence_rules, withdrawal_rules,
     preservation_rules, appeal_rules, enforcement_rules, settlement_rules, opinion_rules,
-    reply_rules;
+    reply_rules, statement_rules;
 
 /* --- helpers for a motion's form, which take ownership of any non-const JSON argument --------- */
 
