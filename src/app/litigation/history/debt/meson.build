@@ -9,4 +9,5 @@ app_sources += files(
   'omitted_delay.c',
   'plan_status.c',
   'suit_fees.c',
+  'unpaid_bases.c',
 )
