@@ -90,4 +90,5 @@ fields:
   - {name: source, label: 款项来源的标识, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: source_thing, label: 款项所出财产的标识, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: one_limit, label: 担保物的价款是否计入保证限额, type: text, max: 16, class: C1, mask: none, required: false}
+  - {name: payment_order, label: 文书写明的抵充顺序, type: text, max: 32, class: C1, mask: none, required: false}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

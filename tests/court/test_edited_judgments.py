@@ -133,7 +133,7 @@ def check_own_words(case, pdf, known, guarantor):
           [read[key] for key in ("principal", "days", liable, "fee", "fee_to_bank")]
           == ["20000.00", "30", "不承担责任", "1150.00", "0.00"]
           and "三十日" in form.beside["fields"]["days"]["words"][0], form.page)
-    drafted = read | {"days": known["days"], liable: known[liable]}
+    drafted = read | {"days": known["days"], liable: known[liable], "not_due": "0"}
     asked = form.questions(drafted | {"costs": ""})
     check("each of the draft's values needs a reason of its own",
           [one["field"] for one in asked["reasons"]] == ["days", liable]

@@ -387,7 +387,7 @@ def order_to_pay(s, days, penalty):
 
 def check_changed_form(s):
     def confirm(**typed):
-        return JudgeForm(s.judge, s.case).send(typed, only_typed=True)
+        return JudgeForm(s.judge, s.case).send(typed | {"not_due": "0"}, only_typed=True)
 
     paper = make_court_pdf([
         "云汀市中级人民法院", "民事判决书", SECOND, f"上诉人：{s.name}，男。", "判决如下：",

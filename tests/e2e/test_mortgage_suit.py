@@ -80,6 +80,17 @@ def check_draft(life, text):
             "其中400.00元由被告于本判决生效之日起十日内直接向原告支付")
 
 
+def check_question_of_lower_principal(form):
+    lower = {"principal": f"{float(form.offered['principal']) - 10000:.2f}", "runs": "不再计息",
+             "periods": ""}
+    needs = [form.questions(form.filled(typed))["fields"]["not_due"].get("is_needed")
+             for typed in ({}, lower)]
+    check("a judge who lowers the principal is asked what is not yet due", needs == [None, True],
+          needs)
+    status, answer = form.send(lower | {"not_due": ""})
+    check("and must answer", status != 200 and "“未到期本金”未填写" in str(answer), answer)
+
+
 def check_win(life, phones):
     judged = life.officer.ask(f"suits/{life.suit}/judged")
     has_all("the bank has won in full", json.dumps(judged["stages"], ensure_ascii=False),
@@ -116,7 +127,9 @@ def main():
         text = life.hear()
         check_last_service(life, phones)
         check_draft(life, text)
-        life.enter_judgment(text).submit(only_typed=True)
+        form = life.enter_judgment(text)
+        check_question_of_lower_principal(form)
+        form.submit(only_typed=True)
         life.serve_judgment()
         life.adopt_at_bank()
         check_win(life, phones)

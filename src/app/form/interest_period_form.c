@@ -126,15 +126,6 @@ static bool has_excess_base(const struct reader *r)
     return false;
 }
 
-static bool has_average_rates(const struct reader *r)
-{
-    struct interest_stages       stages;
-    const struct operative_part *p = r->part;
-    return interest_periods_to_stages(p->periods, ACCRUES_ON_PRINCIPAL, p->sums, r->pool,
-                                      &stages) &&
-           interest_periods_to_stages(p->periods, ACCRUES_ON_INTEREST, p->sums, r->pool, &stages);
-}
-
 static void check_rows(const struct reader *r)
 {
     const struct operative_part *p = r->part;
@@ -148,9 +139,6 @@ static void check_rows(const struct reader *r)
     if (has_excess_base(r))
         set_error(r, "periods",
                   "“计息分段”的基数多于上述本金或利息：请核对；本金其后减少的，请另起一行");
-    if (!has_average_rates(r))
-        set_error(r, "periods",
-                  "“计息分段”中分笔计息的几行不能使用两种期限或带上限的 LPR：请对照文书核对");
 }
 
 static struct interest_periods periods_of_rule(enum continuing_interest_rate_kind rule,

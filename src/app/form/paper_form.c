@@ -151,6 +151,15 @@ static enum gz_err check_nothing_is_assumed(const struct paper_form *f, const js
     return GZ_OK;
 }
 
+enum gz_err paper_form_check_open_principal(const struct paper_form     *f,
+                                            const struct operative_part *p, struct buf *why)
+{
+    if (!f->may_leave_principal_open || p->not_due >= 0) return GZ_OK;
+    return refuse(
+        why, GZ_MALFORMED,
+        "“未到期本金”未填写：本金少于请求，请填写因尚未到期而未处理的部分；没有的，请填 0");
+}
+
 static void require_needed_fields(struct conclusion *c)
 {
     const struct paper_fields fields = paper_form_fields(c->f, c->pool);

@@ -42,6 +42,8 @@ struct paper_form {
     const json_t                     *amended;
     /* Beside a scan, the form starts with a part that was only stated, so nobody types it. */
     bool                              starts_unchecked;
+    /* The form's principal is less than was claimed of a loan that was still running. */
+    bool                              may_leave_principal_open;
 };
 
 bool    paper_form_is_readable(const struct paper_form *f);
@@ -53,12 +55,15 @@ json_t *paper_form_json(const struct paper_form *f, const struct form *form,
                         const struct operative_part *typed);
 
 /* Whether the person has only taken over a statement's answers, now or in an earlier part. */
-bool                 paper_form_is_stated(const struct paper_form *f, const json_t *request);
+bool        paper_form_is_stated(const struct paper_form *f, const json_t *request);
+/* GZ_MALFORMED: the part must say how much principal it leaves open, and does not. */
+enum gz_err paper_form_check_open_principal(const struct paper_form     *f,
+                                            const struct operative_part *p, struct buf *why);
 /* Sets p->outcome and p->further_orders, in the pool. *p was read from `request`. GZ_MALFORMED:
  * *why names each missing reason or answer, or the missing days for payment. */
-enum gz_err          paper_form_conclude(const struct paper_form *f, const json_t *request,
-                                         struct memory_pool *pool, struct operative_part *p,
-                                         struct buf *why);
+enum gz_err paper_form_conclude(const struct paper_form *f, const json_t *request,
+                                struct memory_pool *pool, struct operative_part *p,
+                                struct buf *why);
 /* Holds a stored part against a paper when nobody can be asked. The result, in the pool, has a
  * REMARK_UNEXPLAINED for each value that the paper contradicts or that the part lacks, and a
  * REMARK_UNANSWERED for each unread sentence. */

@@ -50,6 +50,7 @@ static const struct paper_field_rule rules[] = {
     {"other_claims", READ_DISMISSES_REST, .fold = FOLD_IF_BLANK},
     {"fee_bearers", READ_FEE, .fold = FOLD_IF_BLANK},
     {"limit_use", NEVER_READ, .fold = FOLD_IF_BLANK},
+    {"payment_order", NEVER_READ, .fold = FOLD_IF_BLANK},
     {"other", NEVER_READ, .fold = FOLD_IF_BLANK},
 };
 

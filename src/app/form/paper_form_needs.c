@@ -57,11 +57,24 @@ static bool is_limit_of_surety(const struct paper_field *field, const struct ope
     return false;
 }
 
+/* A blank would list the bank's own share as a refund that never comes. Beside a paper that cannot
+ * be read, only a part of the charged fee shows that there may be such a share. */
+static bool may_share_fee(const struct paper_form *f, const struct operative_part *p)
+{
+    if (paper_form_is_readable(f)) return true;
+    return f->claim != NULL && p->sums.fee > p->outlays_to_plaintiff &&
+           p->sums.fee < f->claim->sums.fee;
+}
+
 static bool would_decide(const struct paper_form *f, const struct paper_field *field,
                          const struct operative_part *p)
 {
     if (has_name(field, "runs_until")) return p->periods.n > 0 && p->interest_until == 0;
     if (has_name(field, "fee_bearers")) return p->sums.fee > 0 && has_surety(p);
+    if (has_name(field, "own_fee")) return may_share_fee(f, p);
+    if (has_name(field, "payment_order"))
+        return paper_form_is_readable(f) &&
+               may_be_ordered(f, WORDS("抵充", "冲抵", "清偿顺序", "先息后本", "先本后息"));
     if (has_name(field, "recourse")) return has_guarantor_beside_collateral(p);
     if (has_name(field, "max"))
         return is_limit_of_surety(field, p) && may_be_ordered(f, WORDS("最高", "为限", "限额"));
@@ -80,6 +93,7 @@ static bool needs_day_base(const struct paper_form *f, const struct operative_pa
 bool paper_form_needs(const struct paper_form *f, const struct paper_field *field,
                       const struct operative_part *typed, const json_t *request)
 {
+    if (has_name(field, "not_due")) return f->may_leave_principal_open;
     if (typed == NULL) return false;
     if (has_name(field, "on_default")) return typed->instalments.n > 1;
     /* A court's file for a settlement must have this day, although a paper need not. */

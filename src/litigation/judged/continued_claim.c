@@ -48,6 +48,16 @@ static struct contract_position calculated_sums(const struct continued_claim *cl
     return calculated;
 }
 
+struct awarded_sums continued_claim_sums_on(struct sued_notes notes, int32_t day,
+                                            struct memory_pool *pool)
+{
+    struct continued_claim claim = {sued_notes_copy(notes, pool), .sums_day = day};
+    sued_notes_drop_payments_after(&claim.notes, day, pool, &claim.still_bearing);
+    const struct contract_position all = calculated_sums(&claim, pool);
+    return (struct awarded_sums){all.principal, all.compounding,
+                                 .penalty = all.interest - all.compounding};
+}
+
 static bool is_within_tolerance(int64_t a, int64_t b)
 {
     return llabs(a - b) <= LOAN_LITTLE_FEN;
@@ -157,7 +167,7 @@ static void find_bearing_principal(const struct continuation *c, struct continue
     const struct dated_sums stated = falls_between_periods(c, pool);
     const struct dated_sums deducted = claim->still_bearing;
     claim->still_bearing = stated;
-    if (stated.n > 0 || deducted.n == 0) return;
+    if (interest_periods_name_principal(c->part->periods) || deducted.n == 0) return;
     int64_t cut = calculated_sums(claim, pool).principal - claim->sums.principal;
     POOL_EACH(paid, deducted) {
         const struct dated_sum part = {paid->day, paid->amount < cut ? paid->amount : cut};

@@ -31,6 +31,10 @@ const struct continued_claim *continued_claim_make(const struct continuation *c,
 /* Whether the calculation up to the sums' day misses their principal or their interest by over
  * 1.00. It is false if that calculation has not begun by the next day. */
 bool continued_claim_misses_award(const struct continuation *c, struct memory_pool *pool);
+/* Calculates the notes up to and including `day`. The result has the principal, the interest that
+ * can compound, and all other interest as its penalty. */
+struct awarded_sums continued_claim_sums_on(struct sued_notes notes, int32_t day,
+                                            struct memory_pool *pool);
 /* Returns the lowest and the highest of the notes' penalty rates on a day, under the ceiling. */
 struct rate_range {
     int64_t lowest, highest;

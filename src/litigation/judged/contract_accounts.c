@@ -99,6 +99,20 @@ int64_t contract_accounts_daily_interest(const struct contract_accounts *c)
     return (int64_t)divide_round_half_up(sum, RATE_WHOLE);
 }
 
+int64_t contract_accounts_base_at_rate(const struct contract_accounts *c,
+                                       enum judgment_debt_component component, int64_t rate)
+{
+    const bool is_principal = component == OWED_PRINCIPAL;
+    int64_t    sum = 0;
+    EACH_ACCOUNT(a, c) {
+        const struct contract_position own = contract_accounts_position_of_note(a);
+        const int64_t                  own_rate = is_principal ? a->penalty_rate : a->compound_rate;
+        if (own_rate != 0 && (rate == 0 || own_rate == rate))
+            sum += is_principal ? own.principal : own.compounding;
+    }
+    return sum;
+}
+
 /* --- booking what an award differs by --------------------------------------------------------- */
 
 struct payment_order {
@@ -390,6 +404,14 @@ void contract_accounts_accrue(struct contract_accounts *c, int32_t day,
 }
 
 /* --- payments --------------------------------------------------------------------------------- */
+
+/* The accounts read their notes from the input, which is this module's own copy. */
+void contract_accounts_set_allocation(struct contract_accounts          *c,
+                                      enum claim_payment_allocation_rule allocation)
+{
+    struct claim_loan_note *notes = (struct claim_loan_note *)(uintptr_t)c->input.notes;
+    for (size_t i = 0; i < c->input.notes_n; i++) notes[i].allocation = allocation;
+}
 
 static int64_t owed_with_costs(const struct contract_accounts *c)
 {

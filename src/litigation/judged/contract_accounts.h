@@ -47,6 +47,12 @@ struct contract_position contract_accounts_position_of_note(const struct claim_i
 /* Sets the principal, the two balances of interest and the damages, and leaves the others. */
 void    contract_accounts_read(const struct contract_accounts *c, int64_t balances[OWED_BALANCES]);
 int64_t contract_accounts_daily_interest(const struct contract_accounts *c);
+/* Returns how much of OWED_PRINCIPAL or OWED_INTEREST bears this rate, or any rate if it is 0. */
+int64_t contract_accounts_base_at_rate(const struct contract_accounts *c,
+                                       enum judgment_debt_component component, int64_t rate);
+/* Replaces the notes' order of payment for the later payments. */
+void    contract_accounts_set_allocation(struct contract_accounts          *c,
+                                         enum claim_payment_allocation_rule allocation);
 
 /* Counts the interest for the days before `day`. `steps` may be NULL. */
 void    contract_accounts_accrue(struct contract_accounts *c, int32_t day,

@@ -84,20 +84,6 @@ static const char *fill_rates(const struct contract_interest *c, struct memory_p
 
 /* --- bases ------------------------------------------------------------------------------------ */
 
-/* Whether the paper says nothing about the principal that bore interest before a repayment. Shares
- * that have no first days of their own say nothing about it either. */
-static bool leaves_bases_open(const struct operative_part *p)
-{
-    POOL_EACH(row, p->periods) {
-        const bool is_undated_share = row->from == 0 && row->base < p->sums.principal &&
-                                      interest_period_next_day(p->periods, row) == 0;
-        if (row->base_kind == ACCRUES_ON_PRINCIPAL && row->base != INTEREST_BASE_UNPAID &&
-            !is_undated_share)
-            return false;
-    }
-    return true;
-}
-
 /* Returns the principal on `day`: the awarded one with the later repayments that it allows for.
  * Repayments after the claim cannot raise it above the claim's. */
 static int64_t principal_on_day(const struct contract_interest *c, const struct operative_part *p,
@@ -117,8 +103,7 @@ static void append_with_principal(struct interest_period row, int64_t principal,
                                   const struct operative_part *p, struct memory_pool *pool,
                                   struct interest_periods *out)
 {
-    if (principal != p->sums.principal)
-        *(row.base == INTEREST_BASE_UNPAID ? &row.base : &row.balance) = principal;
+    if (principal != p->sums.principal) row.base = principal;
     POOL_APPEND(pool, *out, &row);
 }
 
@@ -201,7 +186,8 @@ const char *contract_interest_fill_rates(const struct contract_interest *c,
         return "复利的基数无法确定：请将期内利息填入“利息”，“计息分段”自逾期之日起填写";
     const char *missing = fill_rates(c, pool, p);
     if (missing != NULL) return missing;
-    if (leaves_bases_open(p) && !judged.has_interest_of_claim) fill_bases(c, pool, p);
+    if (!interest_periods_name_principal(p->periods) && !judged.has_interest_of_claim)
+        fill_bases(c, pool, p);
     if (!may_exceed_joint_ceiling(p, judged.sums, c->claimed.newest.day)) return NULL;
     return "“计息分段”的罚息、复利合计超过上限：文书限制合计的，请只按上限利率填写本金一行；"
            "分别限制的，请写明各行的利率，不写上限";

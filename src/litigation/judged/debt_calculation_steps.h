@@ -52,8 +52,13 @@ struct debt_calculation_steps {
     struct debt_calculation_step *all;
     size_t                        n;
     struct debt_interest_periods
-                       pending_periods; /* the interest periods of the step being calculated */
-    size_t             open_from;       /* the first step that can take more of a note's periods */
+           pending_periods; /* the interest periods of the step being calculated */
+    size_t open_from;       /* the first step that can take more of a note's periods */
+    /* What is left of each stage's base at the end. Those on the principal come first. */
+    struct {
+        int64_t *all;
+        size_t   n;
+    } unpaid_bases;
     struct memory_pool pool;
 };
 void debt_steps_fini(struct debt_calculation_steps *s); /* Frees the steps. Use with DEFER. */

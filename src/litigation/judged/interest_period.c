@@ -58,6 +58,14 @@ bool interest_periods_accrue_on(struct interest_periods list, enum interest_base
     return false;
 }
 
+bool interest_periods_name_principal(struct interest_periods list)
+{
+    POOL_EACH(row, list)
+        if (row->base_kind == ACCRUES_ON_PRINCIPAL && row->base != INTEREST_BASE_UNPAID)
+            return true;
+    return false;
+}
+
 int32_t interest_periods_first_day(struct interest_periods list, int32_t counted_until)
 {
     int32_t first = list.n == 0 ? 0 : interest_period_first_day(list.all, counted_until);
@@ -106,48 +114,72 @@ static bool is_on_whole_award(struct interest_periods group, struct awarded_sums
 
 /* --- the stages of the calculation ------------------------------------------------------------ */
 
-/* Computes the rate that gives the same interest on the whole awarded sum as the rows do. */
-static bool average_rate(struct interest_periods group, struct awarded_sums sums,
-                         struct judgment_rate *out)
+struct interest_stages interest_periods_to_stages(struct interest_periods list,
+                                                  enum interest_base_kind base_kind,
+                                                  struct awarded_sums     sums,
+                                                  struct memory_pool     *pool)
 {
-    const int64_t whole = awarded_principal_or_interest(group.all->base_kind, sums);
-    exact         fixed = 0, times = 0;
-    *out = (struct judgment_rate){.assumed_period = ""};
-    if (whole == 0) return true;
-    POOL_EACH(row, group) {
-        const int64_t base = interest_period_base(row, sums);
-        fixed += (exact)base * row->rate.fixed_rate;
-        if (row->rate.term == LPR_NONE) continue;
-        if ((out->term != LPR_NONE && out->term != row->rate.term) || row->rate.ceiling != 0)
-            return false;
-        out->term = row->rate.term;
-        times += (exact)base * row->rate.lpr_multiple_ppm;
+    const int64_t          whole = awarded_principal_or_interest(base_kind, sums);
+    struct interest_stages stages = {0};
+    POOL_EACH(row, list) {
+        struct interest_stage stage = {row->from, row->base, row->rate};
+        if (row->base_kind != base_kind) continue;
+        if (row->balance != 0 && whole != 0)
+            stage.base = (int64_t)divide_round_half_up(
+                (exact)interest_period_base(row, sums) * row->balance, whole);
+        POOL_APPEND(pool, stages, &stage);
     }
-    out->fixed_rate = (int64_t)divide_round_half_up(fixed, whole);
-    out->lpr_multiple_ppm = (int64_t)divide_round_half_up(times, whole);
-    return true;
+    return stages;
 }
 
-bool interest_periods_to_stages(struct interest_periods list, enum interest_base_kind base_kind,
-                                struct awarded_sums sums, struct memory_pool *pool,
-                                struct interest_stages *out)
+struct interest_stages interest_stages_of_day(struct interest_stages stages, int32_t day)
 {
-    *out = (struct interest_stages){0};
-    for (struct interest_periods rest = list; rest.n > 0;) {
-        const struct interest_periods group = take_group(&rest);
-        const struct interest_period *row = group.all;
-        struct interest_stage         stage = {row->from, INTEREST_BASE_UNPAID, row->rate};
-        if (row->base_kind != base_kind) continue;
-        const bool is_earlier_principal = base_kind == ACCRUES_ON_PRINCIPAL && group.n == 1 &&
-                                          row->balance == 0 &&
-                                          interest_period_next_day(list, row) != 0;
-        if (is_earlier_principal) stage.base = row->base;
-        else if (!is_on_whole_award(group, sums) && !average_rate(group, sums, &stage.rate))
-            return false;
-        if (row->balance != 0) stage.base = row->balance;
-        POOL_APPEND(pool, *out, &stage);
+    struct interest_stages running = {0};
+    POOL_EACH(stage, stages) {
+        if (stage->from > day) break;
+        if (running.n == 0 || running.all->from != stage->from)
+            running = (struct interest_stages){.all = stage};
+        running.n++;
     }
-    return true;
+    return running;
+}
+
+/* OWED_NEVER stands for the rates that run on. */
+static exact value_on(const struct judgment_rate *rate, int32_t day)
+{
+    if (day == OWED_NEVER) day--;
+    return judgment_rate_sum_of_daily_values(rate, day, day + 1);
+}
+
+struct judgment_rate interest_stages_rate_on(struct interest_stages stages, int32_t day)
+{
+    const struct interest_stages running = interest_stages_of_day(stages, day);
+    struct judgment_rate         rate = {.assumed_period = ""};
+    POOL_EACH(stage, running)
+        if (stage == running.all || value_on(&stage->rate, day) > value_on(&rate, day))
+            rate = stage->rate;
+    return rate;
+}
+
+struct judgment_rate interest_stages_lowest_rate_on(struct interest_stages stages, int64_t whole,
+                                                    int32_t day)
+{
+    const struct interest_stages running = interest_stages_of_day(stages, day);
+    struct judgment_rate         rate = interest_stages_rate_on(stages, day);
+    int64_t                      covered = 0;
+    POOL_EACH(stage, running) {
+        covered += stage->base < 0 ? whole : stage->base;
+        if (value_on(&stage->rate, day) < value_on(&rate, day)) rate = stage->rate;
+    }
+    return covered < whole ? (struct judgment_rate){.assumed_period = ""} : rate;
+}
+
+bool interest_stages_are_estimate(struct interest_stages stages, int32_t day)
+{
+    const struct interest_stages running = interest_stages_of_day(stages, day);
+    POOL_EACH(stage, running)
+        if (judgment_rate_is_estimate(&stage->rate, day)) return true;
+    return false;
 }
 
 /* --- the undated members ---------------------------------------------------------------------- */

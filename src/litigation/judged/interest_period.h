@@ -67,16 +67,17 @@ int64_t awarded_principal_or_interest(enum interest_base_kind base_kind, struct 
 
 void    interest_periods_sort(struct interest_periods list);
 bool    interest_periods_accrue_on(struct interest_periods list, enum interest_base_kind base_kind);
+/* Whether a row gives its principal in figures. The bank then demands interest on no more. */
+bool    interest_periods_name_principal(struct interest_periods list);
 /* Returns the earliest first day, or 0 if the list is empty or that day is the contract's. */
 int32_t interest_periods_first_day(struct interest_periods list, int32_t counted_until);
 /* Returns the choice that says all about the list, or else CONTINUING_AT_NAMED_RATE. */
 enum continuing_interest_rate_kind interest_periods_rule(struct interest_periods list);
-/* Returns the rates from day to day for the calculation. Rows that run side by side get their
- * average rate, so that a payment reduces them in proportion. Returns false if there is no average,
- * because they follow different loan prime rates or one of these has a ceiling. */
-bool interest_periods_to_stages(struct interest_periods list, enum interest_base_kind base_kind,
-                                struct awarded_sums sums, struct memory_pool *pool,
-                                struct interest_stages *out);
+/* Returns a stage for each row of this kind, in the pool. */
+struct interest_stages             interest_periods_to_stages(struct interest_periods list,
+                                                              enum interest_base_kind base_kind,
+                                                              struct awarded_sums     sums,
+                                                              struct memory_pool     *pool);
 
 /* Files of the type v1 and older records have one set of rates from the day after the sums' day,
  * and apart from it the principal that bears interest up to each of some days. */

@@ -5,6 +5,7 @@
 #include "litigation/judged/contract_accounts.h"
 #include "litigation/judged/debt_calculation_steps.h"
 #include "litigation/judged/debt_restart.h"
+#include "litigation/judged/row_accounts.h"
 #include "litigation/statutory_rates.h"
 
 struct debt_calculation_state {
@@ -13,12 +14,14 @@ struct debt_calculation_state {
     int32_t                           all_due_on;   /* The whole debt is overdue after this day. */
     int32_t                           interest_day; /* interest has been counted up to this day */
     int32_t                    penalty_day; /* the late penalty has been counted up to this day */
-    int64_t                    paid;
+    int64_t                    paid;        /* towards the instalments */
+    int64_t                    fixed_late_penalty;
+    struct row_accounts        on_principal, on_interest;
+    struct row_account        *room_for_rows;
     int32_t                    first_missed_day; /* the first payment deadline that is not met */
-    /* After a restart, `terms` points to restarted_terms, and `restart` to the balance. */
+    /* After a restart, `terms` points to restarted_terms. */
     size_t                     restarts_done;
     struct judgment_debt_terms restarted_terms;
-    const struct debt_restart *restart;
     struct interest_stage      restarted_stages[2];
     size_t                     fee_changes_done, outlay_changes_done;
     /* The accounts rest while a balance has its own rate or base. */
@@ -26,6 +29,11 @@ struct debt_calculation_state {
     bool                       follows_contract;
     struct debt_calculation_steps *steps; /* receives the calculation's steps; may be NULL */
 };
+
+static int64_t lesser_of(int64_t a, int64_t b)
+{
+    return a < b ? a : b;
+}
 
 static int64_t sum_of_balances(const int64_t balances[OWED_BALANCES])
 {
@@ -46,15 +54,29 @@ static const enum judgment_debt_component payment_orders[][OWED_BALANCES] = {
                                        OWED_PENALTY, OWED_DAMAGES, OWED_LATE_PENALTY,
                                        OWED_DELAY_INTEREST, OWED_OUTLAYS}};
 
+/* Pays at most `limit` of a balance out of *money, and returns how much. */
+static int64_t pay_balance(int64_t *balance, int64_t limit, int64_t *money)
+{
+    const int64_t taken = lesser_of(lesser_of(*money, limit), *balance);
+    *balance -= taken;
+    *money -= taken;
+    return taken;
+}
+
+static void pay_agreed_interest(struct judgment_debt *debt, int64_t *money)
+{
+    debt->agreed_interest -=
+        pay_balance(&debt->balances[OWED_LATE_PENALTY], debt->agreed_interest, money);
+}
+
 /* Applies an amount to the balances in order, and returns what is left of it. */
-static int64_t deduct_from_balances(int64_t                            balances[OWED_BALANCES],
+static int64_t deduct_from_balances(struct judgment_debt              *debt,
                                     enum claim_payment_allocation_rule allocation, int64_t amount)
 {
     for (size_t i = 0; i < OWED_BALANCES; i++) {
-        int64_t      *balance = &balances[payment_orders[allocation][i]];
-        const int64_t taken = amount < *balance ? amount : *balance;
-        *balance -= taken;
-        amount -= taken;
+        const enum judgment_debt_component component = payment_orders[allocation][i];
+        (void)pay_balance(&debt->balances[component], amount, &amount);
+        if (component == OWED_PENALTY) pay_agreed_interest(debt, &amount);
     }
     return amount;
 }
@@ -109,10 +131,10 @@ static exact unrounded_interest_of_period(const struct debt_calculation_state *w
 static int64_t overdue_amount_of_component(const struct debt_calculation_state *w,
                                            enum judgment_debt_component component, int32_t day)
 {
-    int64_t rest[OWED_BALANCES];
-    memcpy(rest, w->debt.balances, sizeof rest);
-    (void)deduct_from_balances(rest, w->terms->allocation, amount_overdue_on_day(w, day));
-    return w->debt.balances[component] - rest[component];
+    struct judgment_debt rest = w->debt;
+    rest.agreed_interest = 0; /* It is no part of an instalment. */
+    (void)deduct_from_balances(&rest, w->terms->allocation, amount_overdue_on_day(w, day));
+    return w->debt.balances[component] - rest.balances[component];
 }
 
 /* Returns the unrounded interest at `rate` on the overdue part of one component of the debt, such
@@ -144,11 +166,13 @@ static exact unrounded_interest_on_overdue_amount(const struct debt_calculation_
  * interest was last counted up to `day`. LAW 法释〔2014〕8号#1, 2, 3 */
 static int64_t statutory_delay_interest_until(const struct debt_calculation_state *w, int32_t day)
 {
-    const struct judgment_rate daily = {.fixed_rate = LEGAL_DELAY_DAILY_PPM};
-    if (!w->terms->has_delay) return 0;
-    const exact on_principal = unrounded_interest_on_overdue_amount(w, OWED_PRINCIPAL, &daily, day);
-    return (int64_t)divide_round_half_up(
-        on_principal + unrounded_interest_on_overdue_amount(w, OWED_COSTS, &daily, day), PPM);
+    static const enum judgment_debt_component bases[] = {OWED_PRINCIPAL, OWED_COSTS, OWED_DAMAGES};
+    const struct judgment_rate                daily = {.fixed_rate = LEGAL_DELAY_DAILY_PPM};
+    exact                                     sum = 0;
+    for (size_t i = 0; i < COUNT_OF(bases) && w->terms->has_delay; i++)
+        if (w->debt.balances[bases[i]] > 0)
+            sum += unrounded_interest_on_overdue_amount(w, bases[i], &daily, day);
+    return (int64_t)divide_round_half_up(sum, PPM);
 }
 
 static int64_t round_interest_sum_to_fen(const struct judgment_debt_terms *t, exact sum)
@@ -168,56 +192,33 @@ static int64_t late_payment_penalty_until(const struct debt_calculation_state *w
     return round_interest_sum_to_fen(t, unrounded_interest_of_period(w, all, &t->late.rate));
 }
 
-struct judgment_rate interest_stages_rate_on(struct interest_stages stages, int32_t day)
+/* Returns the rows' unrounded interest for the days from `first` to the eve of `end`, and adds it
+ * to their accounts. */
+static exact accrue_rows(const struct debt_calculation_state *w, struct row_accounts rows,
+                         int32_t first, int32_t end)
 {
-    struct judgment_rate rate = {.assumed_period = ""};
-    for (size_t i = 0; i < stages.n && stages.all[i].from <= day; i++) rate = stages.all[i].rate;
-    return rate;
-}
-
-/* Returns the principal that bears interest in a stage. A confirmed balance sets its own. */
-static int64_t principal_bearing_interest(const struct debt_calculation_state *w,
-                                          const struct interest_stage         *stage)
-{
-    const int64_t left = w->debt.balances[OWED_PRINCIPAL];
-    const int64_t named = w->restart == NULL     ? stage->base
-                          : w->restart->base > 0 ? w->restart->base
-                                                 : -1;
-    return named < 0 ? left : named - (w->terms->awarded[OWED_PRINCIPAL] - left);
-}
-
-/* Returns the unrounded interest on OWED_PRINCIPAL or OWED_INTEREST for the days before `end`. */
-static exact unrounded_interest_of_stages(const struct debt_calculation_state *w,
-                                          enum judgment_debt_component component, int32_t first,
-                                          int32_t end)
-{
-    const bool                   is_on_principal = component == OWED_PRINCIPAL;
-    const struct interest_stages stages =
-        is_on_principal ? w->terms->on_principal : w->terms->on_interest;
     exact sum = 0;
-    for (size_t i = 0; i < stages.n; i++) {
-        const struct interest_stage *stage = &stages.all[i];
-        const int32_t                from = stage->from > first ? stage->from : first;
-        const int32_t to = i + 1 < stages.n && stage[1].from < end ? stage[1].from : end;
-        const int64_t base =
-            is_on_principal ? principal_bearing_interest(w, stage) : w->debt.balances[component];
-        if (from < to && base > 0)
-            sum += unrounded_interest_of_period(
-                w, (struct debt_interest_period){base, 0, from, to - 1}, &stage->rate);
+    POOL_EACH(row, rows) {
+        const int32_t from = row->stage->from > first ? row->stage->from : first;
+        const int32_t to = row->until < end ? row->until : end;
+        if (from >= to || row->base == 0) continue;
+        const exact own = unrounded_interest_of_period(
+            w, (struct debt_interest_period){row->base, 0, from, to - 1}, &row->stage->rate);
+        row->interest += round_interest_sum_to_fen(w->terms, own);
+        sum += own;
     }
     return sum;
 }
 
-static int64_t ordinary_interest_accrued_until(const struct debt_calculation_state *w, int32_t day)
+static int64_t accrue_ordinary_interest(const struct debt_calculation_state *w, int32_t day)
 {
     const struct judgment_debt_terms *t = w->terms;
     const int32_t                     from =
         w->interest_day > t->counted_until ? w->interest_day : t->counted_until + 1;
     int32_t end = cap_day_at_eve_of_bankruptcy(t, day - 1) + 1;
     if (t->interest_until != 0 && end > t->interest_until) end = t->interest_until + 1;
-    const exact on_principal = unrounded_interest_of_stages(w, OWED_PRINCIPAL, from, end);
-    return round_interest_sum_to_fen(
-        t, on_principal + unrounded_interest_of_stages(w, OWED_INTEREST, from, end));
+    const exact on_principal = accrue_rows(w, w->on_principal, from, end);
+    return round_interest_sum_to_fen(t, on_principal + accrue_rows(w, w->on_interest, from, end));
 }
 
 static int64_t record_debt_calculation_step(const struct debt_calculation_state *w,
@@ -236,21 +237,36 @@ static void accrue_by_contract(const struct debt_calculation_state *w, int32_t d
     debt_steps_end_interest_of_notes(w->steps, sum_of_balances(balances) - before);
 }
 
+static bool has_late_rate(const struct late_payment_penalty *late)
+{
+    return late->rate.fixed_rate != 0 || late->rate.term != LPR_NONE;
+}
+
+/* A settlement's interest may run from before the default, but nobody owed it until then. */
+static int64_t agreed_interest_on_day(const struct debt_calculation_state *w, int32_t day)
+{
+    const int64_t interest = w->debt.balances[OWED_LATE_PENALTY] - w->fixed_late_penalty;
+    return has_late_rate(&w->terms->late) && day > w->first_missed_day && interest > 0 ? interest
+                                                                                       : 0;
+}
+
 /* Each kind of interest is counted on the balances from before all of them. */
 static void accrue_interest_until_day(struct debt_calculation_state *w, int32_t day)
 {
-    int64_t after[OWED_BALANCES];
+    const int32_t asked = day;
+    int64_t       after[OWED_BALANCES];
     memcpy(after, w->debt.balances, sizeof after);
     if (w->follows_contract) accrue_by_contract(w, day, after);
     if (w->terms->stopped_on != 0 && day > w->terms->stopped_on) day = w->terms->stopped_on;
     if (!w->follows_contract)
-        after[OWED_PENALTY] += record_debt_calculation_step(
-            w, DEBT_STEP_ORDINARY_INTEREST, ordinary_interest_accrued_until(w, day));
+        after[OWED_PENALTY] += record_debt_calculation_step(w, DEBT_STEP_ORDINARY_INTEREST,
+                                                            accrue_ordinary_interest(w, day));
     after[OWED_DELAY_INTEREST] += record_debt_calculation_step(
         w, DEBT_STEP_DELAY_INTEREST, statutory_delay_interest_until(w, day));
     after[OWED_LATE_PENALTY] += record_debt_calculation_step(w, DEBT_STEP_ACCRUED_LATE_PENALTY,
                                                              late_payment_penalty_until(w, day));
     memcpy(w->debt.balances, after, sizeof after);
+    w->debt.agreed_interest = agreed_interest_on_day(w, asked);
     if (day > w->interest_day) w->interest_day = day;
     if (day > w->penalty_day) w->penalty_day = day;
 }
@@ -260,7 +276,7 @@ static void accrue_interest_until_day(struct debt_calculation_state *w, int32_t 
 static void deduct_money(struct judgment_debt *debt, enum claim_payment_allocation_rule allocation,
                          struct dated_sum money)
 {
-    debt->overpaid += deduct_from_balances(debt->balances, allocation, money.amount);
+    debt->overpaid += deduct_from_balances(debt, allocation, money.amount);
     debt->total = sum_of_balances(debt->balances);
     if (debt->paid_on == OWED_NEVER && debt->total == 0 && !debt->lacks_late_penalty_figures)
         debt->paid_on = money.day;
@@ -297,12 +313,87 @@ struct debt_calculation_step debt_step_return_outlays(struct judgment_debt *debt
     return (struct debt_calculation_step){DEBT_STEP_OUTLAY_CHANGE, -taken, .day = refund.day};
 }
 
+/* Pays what the order puts before a row's principal, or between that and the next row's. Interest
+ * that belongs to no row goes with the first row only where interest precedes principal. */
+static void pay_row(struct debt_calculation_state *w, struct row_account *row,
+                    struct row_accounts rows, int64_t *money)
+{
+    const bool is_interest_first = w->terms->allocation == ALLOCATION_561;
+    for (size_t i = 0; i < OWED_BALANCES; i++) {
+        const enum judgment_debt_component component = payment_orders[w->terms->allocation][i];
+        int64_t                           *balance = &w->debt.balances[component];
+        if (component == OWED_PRINCIPAL) {
+            row->base -= pay_balance(balance, row->base, money);
+        } else if (component == OWED_PENALTY) {
+            const int64_t of_no_row = *balance - row_accounts_total_interest(rows);
+            if (is_interest_first && of_no_row > 0) (void)pay_balance(balance, of_no_row, money);
+            if (is_interest_first) pay_agreed_interest(&w->debt, money);
+            row->interest -= pay_balance(balance, row->interest, money);
+        } else if (component <= OWED_COSTS || (is_interest_first && component < OWED_PRINCIPAL)) {
+            (void)pay_balance(balance, *money, money);
+        }
+    }
+    if (*money > 0) row->base = row->interest = 0; /* Rounding may have left a fen. */
+}
+
+/* Returns what is left. */
+static int64_t pay_rows(struct debt_calculation_state *w, struct row_accounts rows,
+                        struct dated_sum money)
+{
+    for (struct row_account *row;
+         money.amount > 0 && (row = row_accounts_dearest(rows, money.day)) != NULL;)
+        pay_row(w, row, rows, &money.amount);
+    return money.amount;
+}
+
+/* The notes know neither a settlement's interest, nor an order that puts the costs first and then
+ * the principal on any day. Returns what is left. */
+static int64_t pay_notes(struct debt_calculation_state *w, int64_t money,
+                         const struct payment_target *target)
+{
+    const struct judgment_debt_terms *t = w->terms;
+    int64_t                          *balances = w->debt.balances;
+    if (t->allocation == ALLOCATION_561) {
+        const int64_t ahead =
+            lesser_of(money, balances[OWED_COURT_FEE] + balances[OWED_COSTS] +
+                                 balances[OWED_INTEREST] + balances[OWED_PENALTY]);
+        money -= ahead;
+        pay_agreed_interest(&w->debt, &money);
+        money += ahead;
+    } else if (t->is_allocation_stated && t->allocation == ALLOCATION_PRINCIPAL_FIRST_90) {
+        (void)pay_balance(&balances[OWED_COURT_FEE], money, &money);
+        (void)pay_balance(&balances[OWED_COSTS], money, &money);
+    }
+    return contract_accounts_pay(w->accounts, money, target, balances);
+}
+
+static bool are_separate_debts(const struct debt_calculation_state *w, struct row_accounts rows)
+{
+    if (w->follows_contract || rows.n == 0) return false;
+    return rows.n > 1 ||
+           (rows.all->stage->base >= 0 && rows.all->base < w->debt.balances[OWED_PRINCIPAL]);
+}
+
+/* What goes to a settlement's interest meets no instalment. */
 static void divide_money(struct debt_calculation_state *w, struct dated_sum money,
                          const struct payment_target *target)
 {
-    if (w->follows_contract)
-        money.amount = contract_accounts_pay(w->accounts, money.amount, target, w->debt.balances);
+    const struct judgment_debt before = w->debt;
+    const struct row_accounts  rows = row_accounts_of_day(w->on_principal, money.day);
+    const bool                 is_by_rows = are_separate_debts(w, rows);
+    if (w->follows_contract) money.amount = pay_notes(w, money.amount, target);
+    if (is_by_rows) money.amount = pay_rows(w, rows, money);
     deduct_money(&w->debt, w->terms->allocation, money);
+    w->paid -= before.agreed_interest - w->debt.agreed_interest;
+
+    struct row_accounts others = w->on_principal;
+    if (is_by_rows)
+        others = (struct row_accounts){rows.all + rows.n,
+                                       others.n - (size_t)(rows.all + rows.n - others.all)};
+    row_accounts_lower(others, before.balances[OWED_PRINCIPAL] - w->debt.balances[OWED_PRINCIPAL],
+                       money.day);
+    row_accounts_lower(w->on_interest,
+                       before.balances[OWED_INTEREST] - w->debt.balances[OWED_INTEREST], money.day);
 }
 
 static void accrue_and_deduct_payment(struct debt_calculation_state *w,
@@ -383,6 +474,54 @@ static void change_fee_until_day(struct debt_calculation_state *w, int32_t day)
     }
 }
 
+/* --- the rows of the part's own periods ------------------------------------------------------- */
+
+static void open_rows(struct debt_calculation_state *w, const int64_t whole[OWED_BALANCES],
+                      int32_t day)
+{
+    const struct judgment_debt_terms *t = w->terms;
+    w->on_principal = row_accounts_open(t->on_principal, whole[OWED_PRINCIPAL], w->room_for_rows);
+    w->on_interest = row_accounts_open(t->on_interest, whole[OWED_INTEREST],
+                                       w->room_for_rows + t->on_principal.n);
+    row_accounts_limit(w->on_interest, whole[OWED_INTEREST], day);
+}
+
+/* What a balance lacks of the award has lowered the rows as a payment would have, unless the
+ * balance says how much principal bears interest. No base that the paper names rises. */
+static void restart_rows(struct debt_calculation_state *w, const int64_t awarded[OWED_BALANCES],
+                         const struct debt_restart *r)
+{
+    int64_t whole[OWED_BALANCES];
+    for (size_t i = 0; i < OWED_BALANCES; i++)
+        whole[i] = awarded[i] > r->balances[i] ? awarded[i] : r->balances[i];
+    open_rows(w, whole, r->day);
+    if (r->base == 0)
+        row_accounts_lower(w->on_principal, whole[OWED_PRINCIPAL] - r->balances[OWED_PRINCIPAL],
+                           r->day);
+    row_accounts_limit(w->on_principal, r->base > 0 ? r->base : r->balances[OWED_PRINCIPAL],
+                       r->day);
+    row_accounts_lower(w->on_interest, whole[OWED_INTEREST] - r->balances[OWED_INTEREST], r->day);
+}
+
+/* A payment may have named its note, so the notes say what is left at each of the last rates. */
+static void list_unpaid_bases(const struct debt_calculation_state *w, struct row_accounts rows,
+                              enum judgment_debt_component component)
+{
+    POOL_EACH(row, rows) {
+        const struct interest_stage *stage = row->stage;
+        if (w->follows_contract && row->until == OWED_NEVER) {
+            row->base =
+                contract_accounts_base_at_rate(w->accounts, component, stage->rate.fixed_rate);
+            for (const struct row_account *other = rows.all; other < row; other++)
+                if (other->until == OWED_NEVER &&
+                    other->stage->rate.fixed_rate == stage->rate.fixed_rate)
+                    row->base -= other->base;
+            if (stage->base >= 0) row->base = lesser_of(row->base, stage->base);
+        }
+        POOL_APPEND(&w->steps->pool, w->steps->unpaid_bases, &row->base);
+    }
+}
+
 /* --- confirmed balances ----------------------------------------------------------------------- */
 
 /* A balance that names only its base keeps the contract's rate. Staff must name a rate if the notes
@@ -398,10 +537,10 @@ static void restart_contract(struct debt_calculation_state *w, const struct debt
         contract_accounts_read(w->accounts, w->debt.balances);
         return;
     }
-    const struct interest_stage stage = {.rate.fixed_rate =
-                                             continued_claim_penalty_rates(claim, r->day).lowest};
-    const bool                  compounds = claim->has_compound && claim->ceiling == 0 &&
-                                            claim->notes.all->terms.compound_mode != COMPOUND_NONE;
+    const struct interest_stage stage = {
+        .base = -1, .rate.fixed_rate = continued_claim_penalty_rates(claim, r->day).lowest};
+    const bool compounds = claim->has_compound && claim->ceiling == 0 &&
+                           claim->notes.all->terms.compound_mode != COMPOUND_NONE;
     w->restarted_stages[0] = stage;
     w->restarted_terms.on_principal = (struct interest_stages){w->restarted_stages, 1};
     w->restarted_terms.on_interest = (struct interest_stages){w->restarted_stages, compounds};
@@ -413,14 +552,13 @@ static void restart_terms(struct debt_calculation_state    *w,
     struct judgment_debt_terms *t = &w->restarted_terms;
     *t = *judged;
     w->terms = t;
-    w->restart = r;
     memcpy(t->awarded, r->balances, sizeof t->awarded);
     t->has_delay = r->has_delay;
     if (r->interest == RESTART_AS_JUDGED) return;
     t->interest_until = 0;
     t->counted_until = r->day - 1;
-    w->restarted_stages[0] = (struct interest_stage){.rate = r->rate};
-    w->restarted_stages[1] = (struct interest_stage){.rate = r->compound_rate};
+    w->restarted_stages[0] = (struct interest_stage){.base = -1, .rate = r->rate};
+    w->restarted_stages[1] = (struct interest_stage){.base = -1, .rate = r->compound_rate};
     t->on_principal = (struct interest_stages){&w->restarted_stages[0], 1};
     t->on_interest = (struct interest_stages){&w->restarted_stages[1], 1};
 }
@@ -458,6 +596,9 @@ static void restart_until_day(struct debt_calculation_state *w, const struct jud
         else if (w->debt.paid_on == OWED_NEVER) w->debt.paid_on = r->day;
         restart_terms(w, t, r);
         if (t->contract != NULL) restart_contract(w, r);
+        restart_rows(w, t->awarded, r);
+        w->fixed_late_penalty =
+            lesser_of(w->fixed_late_penalty, w->debt.balances[OWED_LATE_PENALTY]);
     }
 }
 
@@ -491,6 +632,10 @@ static enum gz_err open_contract(struct debt_calculation_state *w, size_t paymen
                                                              t->fee_changes.n +
                                                              t->outlay_changes.n}));
     w->follows_contract = true;
+    if (t->is_allocation_stated)
+        contract_accounts_set_allocation(w->accounts, t->allocation == ALLOCATION_561
+                                                          ? ALLOCATION_561
+                                                          : ALLOCATION_PRINCIPAL_FIRST);
     contract_accounts_read(w->accounts, w->debt.balances);
     (void)record_debt_calculation_step(w, DEBT_STEP_WHOLE_MONTH,
                                        sum_of_balances(w->debt.balances) - awarded);
@@ -506,7 +651,8 @@ static void set_days_of_instalments(struct debt_calculation_state *w, struct dat
         w->all_due_on =
             t->is_accelerated ? w->debt.pay_by : t->instalments[t->instalments_n - 1].day;
     }
-    if (t->restarts.n > 0) w->first_missed_day = first_deadline_not_met(t, paid.all, paid.n);
+    if (t->restarts.n > 0 || has_late_rate(&t->late))
+        w->first_missed_day = first_deadline_not_met(t, paid.all, paid.n);
 }
 
 static void sum_up_debt(struct debt_calculation_state *w, const struct judgment_debt_terms *t,
@@ -522,11 +668,16 @@ static void sum_up_debt(struct debt_calculation_state *w, const struct judgment_
     debt->lacks_late_penalty_figures =
         t->late.lacks_figures &&
         (w->restarts_done == 0 || t->restarts.all[w->restarts_done - 1].day <= w->first_missed_day);
+    if (w->steps != NULL) {
+        w->steps->unpaid_bases.n = 0;
+        list_unpaid_bases(w, w->on_principal, OWED_PRINCIPAL);
+        list_unpaid_bases(w, w->on_interest, OWED_INTEREST);
+    }
     if (t->stopped_on != 0) return;
     w->steps = NULL;
     debt->daily_increase =
         statutory_delay_interest_until(w, day + 1) + late_payment_penalty_until(w, day + 1);
-    if (!w->follows_contract) debt->daily_increase += ordinary_interest_accrued_until(w, day + 1);
+    if (!w->follows_contract) debt->daily_increase += accrue_ordinary_interest(w, day + 1);
     else if (day > t->counted_until)
         debt->daily_increase += contract_accounts_daily_interest(w->accounts);
 }
@@ -539,10 +690,12 @@ static enum gz_err count_debt_after_payments(const struct judgment_debt_terms *t
                                              struct judgment_debt          *out)
 {
     DEFER(contract_accounts_fini) struct contract_accounts accounts = {0};
+    DEFER(pool_fini) struct memory_pool                    pool = {0};
     struct dated_sums                                      paid = payments.sums;
 
     struct debt_calculation_state w = {.terms = t,
                                        .steps = steps,
+                                       .fixed_late_penalty = t->late.fixed_amount,
                                        .accounts = &accounts,
                                        .debt = {.pay_by = t->pay_by, .paid_on = OWED_NEVER},
                                        .all_due_on = t->pay_by,
@@ -551,6 +704,10 @@ static enum gz_err count_debt_after_payments(const struct judgment_debt_terms *t
     if (t->deducted_until < w.interest_day) w.interest_day = t->deducted_until;
     while (paid.n > 0 && paid.all[paid.n - 1].day > day) paid.n--;
     memcpy(w.debt.balances, t->awarded, sizeof w.debt.balances);
+    const size_t rows_max = t->on_principal.n + t->on_interest.n + COUNT_OF(w.restarted_stages);
+    w.room_for_rows = pool_alloc(&pool, rows_max * sizeof *w.room_for_rows);
+    if (w.room_for_rows == NULL) return GZ_MEMORY;
+    open_rows(&w, t->awarded, 0);
     if (t->contract != NULL) TRY(open_contract(&w, paid.n, day));
     w.debt.balances[OWED_LATE_PENALTY] +=
         record_debt_calculation_step(&w, DEBT_STEP_FIXED_LATE_PENALTY, t->late.fixed_amount);
@@ -571,8 +728,7 @@ static enum gz_err count_debt_after_payments(const struct judgment_debt_terms *t
 
 static bool has_late_penalty(const struct late_payment_penalty *late)
 {
-    return late->fixed_amount != 0 || late->rate.fixed_rate != 0 || late->rate.term != LPR_NONE ||
-           late->lacks_figures;
+    return late->fixed_amount != 0 || has_late_rate(late) || late->lacks_figures;
 }
 
 enum gz_err judgment_debt_calculate(const struct judgment_debt_terms *terms,

@@ -5,13 +5,14 @@
  *   payment. The claim's calculator counts it if the part follows the contract (continued_claim.h).
  *   A part's own periods bear it only on the principal and on OWED_INTEREST.
  * - Statutory delay interest (加倍部分债务利息) runs from the day after the payment deadline
- *   through the query day. It accrues on overdue principal and costs, never on interest or the
- *   court fee.
+ *   through the query day. It accrues on overdue principal, costs and liquidated damages, never on
+ *   interest or the court fee.
  * - A settlement's own penalty is owed once a payment deadline has been missed.
  * - No interest runs from the day on which the debtor's bankruptcy is accepted.
- * - A payment follows the contract's order, and pays a late penalty and delay interest last.
  * - The enforcement's outlays stand beside all that, and bear no interest. They get what is paid
  *   expressly for costs, and otherwise only what the judged sums leave.
+ * - A payment follows the paper's order, or else the contract's. Of rows side by side it pays the
+ *   dearest first (row_accounts.h), and it pays a fixed late penalty and delay interest last.
  * - The interest that this module counts is rounded half up at each payment and on the query day.
  */
 #pragma once
@@ -31,7 +32,7 @@ enum judgment_debt_component {
     OWED_PENALTY,
     OWED_DAMAGES, /* liquidated damages (违约金) that the decision awards as a fixed amount */
     OWED_PRINCIPAL,
-    OWED_LATE_PENALTY, /* a settlement's penalty for late payment */
+    OWED_LATE_PENALTY, /* a settlement's fixed penalty and interest for late payment */
     OWED_DELAY_INTEREST,
     OWED_OUTLAYS, /* what the bank has advanced in the enforcement */
     OWED_BALANCES
@@ -52,10 +53,11 @@ struct debt_restarts {
     size_t               n;
 };
 
-/* Ordinary interest from one day until the next stage begins. */
+/* Ordinary interest from one day until a stage with a later day begins. Stages with the same day
+ * run side by side. */
 struct interest_stage {
     int32_t              from; /* 0: from the start */
-    /* The principal that bears interest before later payments; negative: the awarded one. */
+    /* The sum that bears interest before later payments; negative: all that is awarded. */
     int64_t              base;
     struct judgment_rate rate;
 };
@@ -63,8 +65,15 @@ struct interest_stages {
     struct interest_stage *all; /* sorted by day */
     size_t                 n;
 };
-/* Returns the rate on this day, which is 0 before the first stage. */
-struct judgment_rate interest_stages_rate_on(struct interest_stages stages, int32_t day);
+/* Returns the stages that run on this day. There are none before the first. */
+struct interest_stages interest_stages_of_day(struct interest_stages stages, int32_t day);
+/* Returns the highest rate of this day, which is 0 before the first stage. */
+struct judgment_rate   interest_stages_rate_on(struct interest_stages stages, int32_t day);
+/* Returns the lowest rate on any part of `whole`, which is 0 if the stages leave a part out. */
+struct judgment_rate   interest_stages_lowest_rate_on(struct interest_stages stages, int64_t whole,
+                                                      int32_t day);
+/* Whether a rate of this day rests on a loan prime rate that is not announced yet. */
+bool                   interest_stages_are_estimate(struct interest_stages stages, int32_t day);
 
 struct judgment_debt_terms {
     int64_t                            awarded[OWED_BALANCES];
@@ -77,8 +86,9 @@ struct judgment_debt_terms {
     int32_t                            bankrupt_on;
     const struct continued_claim      *contract; /* NULL: the stages below apply */
     enum claim_payment_allocation_rule allocation;
-    /* The annual rates are at most 200%. The base of on_interest is always OWED_INTEREST. */
-    struct interest_stages             on_principal, on_interest;
+    bool is_allocation_stated; /* The paper states it, so it also replaces that of the notes. */
+    /* The annual rates are at most 200%. The bases of on_interest are parts of OWED_INTEREST. */
+    struct interest_stages on_principal, on_interest;
     int32_t interest_until; /* the last day of ordinary interest; 0: it runs until payment */
     struct late_payment_penalty late;
     int                         day_base;
@@ -105,6 +115,8 @@ struct judgment_debt {
     int64_t overdue;        /* the overdue part of the total */
     int64_t daily_increase; /* the interest and penalty that one more day adds to the debt */
     int64_t overpaid;
+    /* The part of OWED_LATE_PENALTY that is interest, and so is paid with the general interest. */
+    int64_t agreed_interest;
     int32_t pay_by;  /* the deadline for the whole debt, or for the first unpaid instalment */
     int32_t paid_on; /* the day on which the debt was paid off; OWED_NEVER: not yet */
     /* A late penalty is owed but its figures were not entered, so the debt cannot count as paid. */

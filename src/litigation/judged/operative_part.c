@@ -13,6 +13,8 @@ const char *const interest_end_labels[] = {"实际清偿之日", "生效之日",
 const char *const on_default_labels[] = {"", "其余各期一并到期", "只能执行到期的各期", NULL};
 const char *const on_default_codes[] = {"", "all_due", "due_only", NULL};
 const char *const delay_labels[] = {"", "照计", "不计，另有违约责任", NULL};
+const char *const payment_order_labels[] = {"", INTEREST_FIRST_LABEL, PRINCIPAL_FIRST_LABEL,
+                                            COSTS_THEN_PRINCIPAL_LABEL, NULL};
 const char *const priority_labels[] = {"不予支持", "支持", NULL};
 const char *const recourse_labels[] = {"不分先后", "先就借款人的担保物受偿", NULL};
 const char *const fee_bearer_labels[] = {"各被告", "仅借款人", NULL};
@@ -118,22 +120,21 @@ const struct dated_sum *operative_part_next_instalment(const struct operative_pa
 
 /* --- deriving the terms of the debt ----------------------------------------------------------- */
 
-static bool derive_rates(const struct operative_part *p, struct awarded_sums sums,
-                         struct memory_pool *pool, struct judgment_debt_terms *t)
+static bool decode_late_rate(const struct operative_part *p, struct judgment_rate *out)
 {
-    return interest_periods_to_stages(p->periods, ACCRUES_ON_PRINCIPAL, sums, pool,
-                                      &t->on_principal) &&
-           interest_periods_to_stages(p->periods, ACCRUES_ON_INTEREST, sums, pool,
-                                      &t->on_interest) &&
-           (p->late_rate[0] == 0 ||
-            judgment_rate_decode(bytes_str(p->late_rate), p->day_base, &t->late.rate));
+    return p->late_rate[0] == 0 || judgment_rate_decode(bytes_str(p->late_rate), p->day_base, out);
 }
 
 bool operative_part_has_usable_rates(const struct operative_part *p)
 {
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    return derive_rates(p, p->sums, &pool, &(struct judgment_debt_terms){0});
+    return decode_late_rate(p, &(struct judgment_rate){0});
 }
+
+static const enum claim_payment_allocation_rule stated_allocations[] = {
+    [PAYMENT_ORDER_UNSTATED] = ALLOCATION_561,
+    [PAYMENT_ORDER_INTEREST_FIRST] = ALLOCATION_561,
+    [PAYMENT_ORDER_PRINCIPAL_FIRST] = ALLOCATION_PRINCIPAL_FIRST,
+    [PAYMENT_ORDER_COSTS_THEN_PRINCIPAL] = ALLOCATION_PRINCIPAL_FIRST_90};
 
 /* The sums cannot reflect payments after the decision's date, even if a settlement counts interest
  * up to a future instalment. Money of a settlement's own day performs it, and each instalment is
@@ -169,6 +170,12 @@ struct judgment_debt_terms operative_part_debt_terms(const struct operative_part
         .counted_until = counted,
         .deducted_until =
             p->is_stand_in ? p->deducted_until : last_day_in_sums(p, counted, decided_on),
+        .allocation = stated_allocations[p->payment_order],
+        .is_allocation_stated = p->payment_order != PAYMENT_ORDER_UNSTATED,
+        .on_principal =
+            interest_periods_to_stages(p->periods, ACCRUES_ON_PRINCIPAL, judged.sums, pool),
+        .on_interest =
+            interest_periods_to_stages(p->periods, ACCRUES_ON_INTEREST, judged.sums, pool),
         .interest_until = p->interest_until,
         /* A late penalty of 0 counts as entered: it means that the bank claims none. */
         .late = {.fixed_amount = p->late_sum < 0 ? 0 : p->late_sum,
@@ -179,6 +186,6 @@ struct judgment_debt_terms operative_part_debt_terms(const struct operative_part
         .is_accelerated = p->on_default == DEFAULT_ALL_DUE,
         .instalments_n = plan.n,
         .instalments = plan.all};
-    (void)derive_rates(p, judged.sums, pool, &terms);
+    (void)decode_late_rate(p, &terms.late.rate);
     return terms;
 }

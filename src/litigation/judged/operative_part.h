@@ -72,10 +72,11 @@ struct operative_part {
     const char               *further_orders;
 
     /* Only the bank's entries use the remaining members. */
-    int64_t           own_fee; /* the bank's share of the court fee; -1: not entered */
-    struct named_fees named_fees;
-    bool              has_damages; /* The officer entered liquidated damages, even if they are 0. */
-    bool        is_not_due_asked;  /* The form had the field `not_due`, which older ones lacked. */
+    int64_t                   own_fee; /* the bank's share of the court fee; -1: not entered */
+    struct named_fees         named_fees;
+    enum stated_payment_order payment_order;
+    bool        has_damages;      /* The officer entered liquidated damages, even if they are 0. */
+    bool        is_not_due_asked; /* The form had the field `not_due`, which older ones lacked. */
     /* No orders are entered. The debt begins with a confirmed balance, the sums are 0, and the
      * defendants are taken to be liable as they were sued. */
     bool        is_stand_in;

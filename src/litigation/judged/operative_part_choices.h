@@ -24,11 +24,22 @@ enum statutory_delay_interest_rule {
     DELAY_INTEREST_APPLIES,
     DELAY_INTEREST_REPLACED
 };
+/* The order of payment that the paper states. It outranks the contract's. */
+enum stated_payment_order {
+    PAYMENT_ORDER_UNSTATED,
+    PAYMENT_ORDER_INTEREST_FIRST,
+    PAYMENT_ORDER_PRINCIPAL_FIRST,
+    PAYMENT_ORDER_COSTS_THEN_PRINCIPAL
+};
 
 /* The Chinese labels of the enums' values, in enum order and ending with NULL. Forms show these
  * labels and records store them, so they must not be reworded. */
 extern const char *const decided_by_labels[], *const later_interest_labels[];
 extern const char *const interest_end_labels[], *const on_default_labels[], *const delay_labels[];
+#define INTEREST_FIRST_LABEL       "费用、利息、本金"
+#define PRINCIPAL_FIRST_LABEL      "本金、费用、利息"
+#define COSTS_THEN_PRINCIPAL_LABEL "费用、本金、利息"
+extern const char *const payment_order_labels[];
 extern const char *const
     on_default_codes[]; /* the values of enum missed_instalment_effect in the filing API */
 /* The labels for false and true of a priority's is_granted, and of is_collateral_first. */

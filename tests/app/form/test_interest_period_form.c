@@ -171,6 +171,11 @@ static void principal_that_the_claim_counted_as_repaid_bears_interest_until_then
         debt_of(REST ROWS("本金 2025-12-22 300000 5.4%\\n本金 2026-02-02 200000 5.4%"), true),
         21503500);
     assert_int_equal(debt_of(REST ROWS(OVERDUE "5.4%"), true), 21503500);
+    /* Bases in figures do not rise: 42 days on the repaid 100,000 are lost. */
+    assert_int_equal(debt_of(REST ",'counted_until':'2025-12-21'" ROWS(
+                                 "本金 合同 150000 5.4\\n本金 合同 50000 5.4"),
+                             true),
+                     21503500 - 63000);
     assert_int_equal(debt_of(REST ",'counted_until':'2025-12-21'" ROWS(
                                  "本金 合同 300000 5.4\\n本金 2026-02-02 合同 5.4"),
                              true),

@@ -141,8 +141,7 @@ static void every_wrong_field_is_named_at_once(void **)
                         "penalty liable.3 fee counted_until periods ");
     assert_wrong_fields(FIRST_EXAMPLE, "{'periods':'本金 合同 300000 6%\\n本金 合同 1 4%'}",
                         "periods ");
-    assert_wrong_fields(FIRST_EXAMPLE, "{'periods':'本金 合同 1 LPR\\n本金 合同 1 五年期LPR'}",
-                        "periods ");
+    assert_wrong_fields(FIRST_EXAMPLE, "{'periods':'本金 合同 1 LPR\\n本金 合同 1 五年期LPR'}", "");
     assert_wrong_fields(FIRST_EXAMPLE, "{'runs':'不再计息'}", "periods ");
     assert_wrong_fields(SETTLEMENT, "{'on_default':'','costs':'1','delay':'照计'}",
                         "delay instalments on_default ");

@@ -83,7 +83,7 @@ static void open_form(struct desk *d, const char *orders, const struct form_fiel
     d->paper.reading = &d->reading;
     d->paper.claim = &claim;
     d->paper.has_paper = true;
-    d->paper.is_at_court = fees != bank_fees;
+    d->paper.is_at_court = fees != bank_fees && fees != fee_fields_of_bank;
     d->definition.initial_values = d->known = paper_form_propose(&d->paper);
     operative_part_form_declare_fields(&form, &d->definition);
     d->page = paper_form_json(&d->paper, &form, NULL);
@@ -394,6 +394,32 @@ static void an_unread_security_needs_an_answer(void **)
     assert_confirmed(&silent, "{}", 0);
 }
 
+static void an_unread_share_of_the_fee_needs_the_banks_own(void **)
+{
+    DEFER(desk_fini) struct desk d = {0}, read = {0};
+    open_form(&d, PAYS INTEREST LATER GUARANTEE "案件受理费607元，本行认下207元，余400元归被告。",
+              fee_fields_of_bank);
+    json_object_update_new(d.known,
+                           read_quoted("{'fee':'400','fee_bearers':'各被告','sentence.1':'held'}"));
+    assert_refused(&d, "{}", "“本行负担的诉讼费”未填写");
+    assert_true(is_needed(&d, "own_fee"));
+    assert_confirmed(&d, "{'own_fee':'207'}", 1);
+    open_form(&read, WHOLE, fee_fields_of_bank);
+    assert_confirmed(&read, "{}", 0);
+}
+
+static void unread_words_on_the_order_of_payment_need_an_answer(void **)
+{
+    static const struct form_field order[] = {
+        {"payment_order", "抵充顺序", TYPED_TEXT, .is_optional = true}, {0}};
+    DEFER(desk_fini) struct desk d = {0};
+    open_form(&d, PAYS INTEREST LATER GUARANTEE "所还款项先抵充本金。" FEE, bank_fees);
+    d.definition.last_fields = order;
+    assert_refused(&d, "{'sentence.1':'held'}", "“抵充顺序”未填写");
+    assert_confirmed(&d, "{'sentence.1':'held','payment_order':'本金、费用、利息'}", 1);
+    assert_int_equal(d.part.payment_order, PAYMENT_ORDER_PRINCIPAL_FIRST);
+}
+
 static void a_silent_settlement_refuses_no_security(void **)
 {
     DEFER(desk_fini) struct desk d = {.has_house = true, .is_settled = true};
@@ -556,6 +582,8 @@ int main(void)
         cmocka_unit_test(an_unread_limit_of_two_sureties_is_not_given_to_each_unasked),
         cmocka_unit_test(a_liability_beyond_the_claim_needs_a_reason),
         cmocka_unit_test(an_unread_security_needs_an_answer),
+        cmocka_unit_test(an_unread_share_of_the_fee_needs_the_banks_own),
+        cmocka_unit_test(unread_words_on_the_order_of_payment_need_an_answer),
         cmocka_unit_test(a_silent_settlement_refuses_no_security),
         cmocka_unit_test(each_unread_field_whose_blank_would_decide_needs_an_answer),
         cmocka_unit_test(sums_without_a_figure_are_proposed_as_zero),

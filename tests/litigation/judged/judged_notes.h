@@ -45,7 +45,7 @@ static inline bool judge(struct judged_notes *j, int32_t pay_by)
     j->c.judged = judged_sums_find(&j->part, &j->claimed);
     j->terms = operative_part_debt_terms(&j->part, j->c.judged, OWED_NEVER, &j->pool);
     j->terms.contract = continued_claim_make(&j->c, &j->pool);
-    j->terms.allocation = j->c.complaint.all->terms.allocation;
+    if (!j->terms.is_allocation_stated) j->terms.allocation = j->c.complaint.all->terms.allocation;
     j->terms.pay_by = pay_by;
     assert_false(j->pool.has_failed);
     return j->terms.contract != NULL;

@@ -198,7 +198,12 @@ static void deducted_principal_bears_interest_until_its_day(void **)
     assert_true(judge(&j, on(2026, 11, 9)));
     pay(&j, on(2026, 9, 20), 300000, ALL_NOTES);
     ASSERT_OWED(owed(&j, on(2027, 1, 5)), 8700000, 3282225, 86783);
-    /* The paper's own bases say the same. */
+    /* A base in figures is never exceeded: 27 days on 10,000 at 9 % are lost. */
+    POOL_EACH(row, j.part.periods)
+        if (row->base_kind == ACCRUES_ON_PRINCIPAL) row->base = 9000000;
+    assert_true(judge(&j, on(2026, 11, 9)));
+    ASSERT_OWED(owed(&j, on(2027, 1, 5)), 8700000, 3282225 - 6750, 86783);
+    /* The paper's own bases say the same as the deducted payment. */
     j.c.deducted.sums.n = j.part.periods.n = 0;
     add_period(&j, ACCRUES_ON_PRINCIPAL, "合同")->base = 10000000;
     add_period(&j, ACCRUES_ON_PRINCIPAL, "合同")->from = on(2026, 9, 28);
@@ -321,6 +326,56 @@ static void damages_bear_nothing_and_are_paid_after_the_penalty(void **)
     assert_int_equal(debt.balances[OWED_DAMAGES], 300000);
 }
 
+/* The contract pays principal first. By 11 September, the interest is 30,250.00. */
+static void the_papers_order_outranks_the_contracts(void **)
+{
+    static const struct {
+        enum stated_payment_order order;
+        int64_t                   principal, costs;
+    } cases[] = {{PAYMENT_ORDER_UNSTATED, 6000000, 300000},
+                 {PAYMENT_ORDER_INTEREST_FIRST, 9325000, 0},
+                 {PAYMENT_ORDER_COSTS_THEN_PRINCIPAL, 6300000, 0}};
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        JUDGED(j, loan_c);
+        j.part.sums.costs = 300000;
+        j.part.payment_order = cases[i].order;
+        assert_true(judge(&j, PAY_BY));
+        pay(&j, on(2026, 9, 11), 4000000, ALL_NOTES);
+        const struct judgment_debt debt = owed(&j, on(2026, 9, 11));
+        assert_int_equal(debt.balances[OWED_PRINCIPAL], cases[i].principal);
+        assert_int_equal(debt.balances[OWED_COSTS], cases[i].costs);
+    }
+}
+
+/* Ten days at 3.6 % are 100.00, beside 30,500.00 of the contract's interest. */
+static void a_settlements_interest_is_paid_with_the_contracts(void **)
+{
+    JUDGED(j, loan_c);
+    j.part.payment_order = PAYMENT_ORDER_INTEREST_FIRST;
+    j.part.delay = DELAY_INTEREST_REPLACED;
+    j.part.late_rate = "年利率3.6%";
+    assert_true(judge(&j, on(2026, 9, 11)));
+    pay(&j, on(2026, 9, 21), 4000000, ALL_NOTES);
+    assert_int_equal(owed(&j, on(2026, 9, 21)).balances[OWED_PRINCIPAL], 9060000);
+}
+
+static void rows_that_repeat_the_notes_follow_a_payment_on_one_note(void **)
+{
+    DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
+    struct judgment_debt                                 debt;
+    JUDGED(j, loan_b);
+    j.part.periods.n = 0;
+    add_period(&j, ACCRUES_ON_PRINCIPAL, "12.75%")->base = 2561040;
+    add_period(&j, ACCRUES_ON_PRINCIPAL, "11.6925%")->base = 18891780;
+    add_period(&j, ACCRUES_ON_PRINCIPAL, "9.015%")->base = 51044790;
+    assert_true(judge(&j, PAY_BY));
+    pay(&j, on(2027, 1, 1), 255649 + 1220416 + 44790, (struct payment_target){.note = "B3"});
+    assert_ok(judgment_debt_calculate(&j.terms, (struct targeted_payments){{j.paid, 1}, j.targets},
+                                      JUNE, &steps, &debt));
+    assert_memory_equal(steps.unpaid_bases.all, ((int64_t[]){2561040, 18891780, 51000000}),
+                        3 * sizeof(int64_t));
+}
+
 static void bankruptcy_a_stop_and_the_judged_end_all_end_the_interest(void **)
 {
     JUDGED(j, loan_a);
@@ -383,6 +438,9 @@ int main(void)
         cmocka_unit_test(a_cut_takes_all_overdue_principal_first_and_more_goes_to_the_last_note),
         cmocka_unit_test(an_award_of_overdue_principal_ignores_the_acceleration),
         cmocka_unit_test(damages_bear_nothing_and_are_paid_after_the_penalty),
+        cmocka_unit_test(the_papers_order_outranks_the_contracts),
+        cmocka_unit_test(a_settlements_interest_is_paid_with_the_contracts),
+        cmocka_unit_test(rows_that_repeat_the_notes_follow_a_payment_on_one_note),
         cmocka_unit_test(bankruptcy_a_stop_and_the_judged_end_all_end_the_interest),
         cmocka_unit_test(a_confirmed_balance_is_booked_like_an_award),
         cmocka_unit_test(a_change_of_the_fee_acts_on_its_day),

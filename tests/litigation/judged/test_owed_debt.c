@@ -5,7 +5,10 @@
 
 #include "base/date.h"
 #include "check.h"
+#include "litigation/judged/debt_calculation_steps.h"
+#include "litigation/judged/debt_restart.h"
 #include "litigation/judged/owed_on_day.h"
+#include "litigation/judged/payment_division.h"
 
 #define YUAN(n) ((int64_t)(n) * 100)
 
@@ -110,6 +113,64 @@ static void instalments_fall_due_one_by_one_or_all_at_once(void **)
     assert_int_equal(owed_on_day(&t, paid, 2, 1030).total, YUAN(80000));
 }
 
+#define PER_MILLE(n) ((int64_t)(n) * 1000 * PPM)
+
+static void assert_bases(const struct judgment_debt_terms *t, struct dated_sum paid, int32_t day,
+                         const int64_t *yuan)
+{
+    DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
+    struct judgment_debt                                 debt;
+    assert_ok(judgment_debt_calculate(t, (struct targeted_payments){.sums = {&paid, 1}}, day,
+                                      &steps, &debt));
+    assert_int_equal(steps.unpaid_bases.n, t->on_principal.n + t->on_interest.n);
+    for (size_t i = 0; i < steps.unpaid_bases.n; i++)
+        assert_int_equal(steps.unpaid_bases.all[i], YUAN(yuan[i]));
+}
+
+/* By 10 January, the rows have borne 2,000.00 and 400.00. */
+static void the_dearer_row_is_paid_off_first_and_no_base_rises(void **)
+{
+    struct interest_stage rows[] = {
+        {0, YUAN(100000), {.fixed_rate = PER_MILLE(36)}},
+        {0, YUAN(100000), {.fixed_rate = PER_MILLE(180)}},
+        {day_of(2028, 1, 1), YUAN(120000), {.fixed_rate = PER_MILLE(90)}},
+        {day_of(2028, 1, 1), YUAN(80000), {.fixed_rate = PER_MILLE(54)}}};
+    struct judgment_debt_terms t = terms_due_on(day_of(2026, 1, 4));
+    const struct dated_sum     paid = {day_of(2026, 1, 10), YUAN(102400)};
+    const int32_t              today = day_of(2027, 1, 11);
+    t.counted_until = t.deducted_until = day_of(2025, 11, 30);
+    t.awarded[OWED_PRINCIPAL] = YUAN(200000);
+    t.on_principal = (struct interest_stages){rows, COUNT_OF(rows)};
+    assert_int_equal(owed_on_day(&t, &paid, 1, today).total, YUAN(110275));
+    assert_bases(&t, paid, today, (int64_t[]){100000, 0, 20000, 80000});
+
+    struct debt_restart balance = {today, .balances[OWED_PRINCIPAL] = YUAN(130000)};
+    t.restarts = (struct debt_restarts){&balance, 1};
+    assert_bases(&t, paid, today, (int64_t[]){100000, 30000, 50000, 80000});
+    balance.balances[OWED_PRINCIPAL] = YUAN(250000);
+    t.on_principal.n = 1;
+    assert_bases(&t, paid, today, (int64_t[]){100000});
+    balance.base = YUAN(70000);
+    assert_bases(&t, paid, today, (int64_t[]){70000});
+}
+
+/* 12 % from 4 March 2025 are 80,500.00 by 30 June 2026. */
+static void a_settlements_interest_precedes_the_principal_once_it_is_owed(void **)
+{
+    struct judgment_debt_terms t = terms_due_on(day_of(2025, 6, 30));
+    struct dated_sum           paid = {day_of(2026, 6, 30), YUAN(300000)};
+    t.awarded[OWED_PRINCIPAL] = YUAN(500000);
+    t.has_delay = false;
+    t.late = (struct late_payment_penalty){.rate.fixed_rate = PER_MILLE(120),
+                                           .from = day_of(2025, 3, 4)};
+    assert_int_equal(owed_on_day(&t, &paid, 1, day_of(2027, 9, 6)).total, 32098550);
+    t.late.fixed_amount = YUAN(9000);
+    assert_int_equal(owed_on_day(&t, &paid, 1, paid.day).balances[OWED_PRINCIPAL], YUAN(280500));
+    paid.day = t.pay_by;
+    assert_int_equal(owed_on_day(&t, &paid, 1, paid.day + 1).balances[OWED_PRINCIPAL],
+                     YUAN(200000));
+}
+
 /* --- properties ------------------------------------------------------------------------------- */
 
 enum { SEEDS = 2000, PAYMENTS_MAX = 6 };
@@ -147,7 +208,8 @@ static exact total_day_by_day(const struct random_debt *r)
     for (size_t i = 0; i < OWED_BALANCES; i++) left[i] = (exact)t->awarded[i] * PPM;
     for (int32_t day = t->counted_until + 1; day <= r->day; day++) {
         if (day > t->pay_by)
-            left[OWED_DELAY_INTEREST] += (left[OWED_PRINCIPAL] + left[OWED_COSTS]) * 175 / PPM;
+            left[OWED_DELAY_INTEREST] +=
+                (left[OWED_PRINCIPAL] + left[OWED_COSTS] + left[OWED_DAMAGES]) * 175 / PPM;
         exact money = 0;
         for (size_t k = 0; k < r->n; k++) money += r->paid[k].day == day ? r->paid[k].amount : 0;
         money *= PPM;
@@ -193,6 +255,94 @@ static void who_pays_what_he_is_told_owes_nothing_and_a_fen_less_does_not_do(voi
     }
 }
 
+/* --- rows against loans ----------------------------------------------------------------------- */
+
+enum { ROWS_MAX = 4 };
+struct loan_of_row {
+    struct judgment_debt_terms terms;
+    struct interest_stage      stage;
+    struct dated_sum           paid[PAYMENTS_MAX];
+    size_t                     n;
+};
+
+/* The last loan is the principal that no row covers. A row at the LPR may change its rank. */
+static size_t draw_loans(unsigned *seed, const struct judgment_debt_terms *like,
+                         struct loan_of_row *loans)
+{
+    const size_t rows_n = 1 + (size_t)rand_r(seed) % ROWS_MAX;
+    for (size_t i = 0; i <= rows_n; i++) {
+        struct loan_of_row *loan = &loans[i];
+        *loan = (struct loan_of_row){*like, .stage.base = -1};
+        loan->terms.awarded[OWED_PRINCIPAL] = YUAN(1000) + rand_r(seed) % 20000000;
+        loan->terms.on_principal = (struct interest_stages){&loan->stage, i < rows_n};
+        loan->stage.rate.fixed_rate = PER_MILLE(25 + rand_r(seed) % 40) + (int64_t)(i + 1) * PPM;
+        if (rand_r(seed) % 4 == 0)
+            loan->stage.rate = (struct judgment_rate){(int64_t)(i + 1) * PPM,
+                                                      i % 2 == 0 ? LPR_ONE_YEAR : LPR_FIVE_YEARS,
+                                                      .lpr_multiple_ppm = PPM};
+    }
+    if (rand_r(seed) % 2 == 0) loans[rows_n].terms.awarded[OWED_PRINCIPAL] = 0;
+    return rows_n + 1;
+}
+
+/* Divides the money as a case with several loans does. Returns what no loan takes. */
+static int64_t pay_loans(struct loan_of_row *loans, size_t n, struct dated_sum money)
+{
+    struct competing_debt debts[ROWS_MAX + 1];
+    for (size_t i = 0; i < n; i++) {
+        const struct loan_of_row  *loan = &loans[i];
+        const struct judgment_debt d = owed_on_day(&loan->terms, loan->paid, loan->n, money.day);
+        const struct judgment_rate rate =
+            interest_stages_rate_on(loan->terms.on_principal, money.day);
+        debts[i] = (struct competing_debt){
+            TIE_SAME_DEBTOR, d.total, d.overdue, d.balances[OWED_DELAY_INTEREST],
+            .yearly_rate =
+                (int64_t)judgment_rate_sum_of_daily_values(&rate, money.day, money.day + 1)};
+    }
+    const int64_t left = payment_division_apply(debts, n, money.amount);
+    for (size_t i = 0; i < n; i++)
+        loans[i].paid[loans[i].n++] = (struct dated_sum){money.day, debts[i].share};
+    return left;
+}
+
+static void rows_side_by_side_are_a_loan_each(void **)
+{
+    for (unsigned first = 1; first <= SEEDS; first++) {
+        unsigned                   seed = first;
+        struct judgment_debt_terms t = terms_due_on(day_of(2022, 3, 1));
+        struct loan_of_row         loans[ROWS_MAX + 1];
+        struct interest_stage      rows[ROWS_MAX + 1];
+        struct dated_sum           paid[PAYMENTS_MAX];
+        int64_t                    sums[OWED_BALANCES] = {0}, overpaid = 0;
+        int32_t                    day = t.counted_until + 1;
+        t.allocation = (enum claim_payment_allocation_rule)(first % 3);
+        const size_t n = draw_loans(&seed, &t, loans), paid_n = first % (PAYMENTS_MAX + 1);
+        for (size_t i = 0; i < n; i++) {
+            rows[i] = loans[i].stage;
+            t.awarded[OWED_PRINCIPAL] += rows[i].base = loans[i].terms.awarded[OWED_PRINCIPAL];
+        }
+        t.on_principal = (struct interest_stages){rows, n - 1};
+        for (size_t i = 0; i < paid_n; i++) {
+            day += rand_r(&seed) % 300;
+            paid[i] = (struct dated_sum){day, 1 + rand_r(&seed) % (i % 2 ? 20000000 : 900000)};
+            overpaid += pay_loans(loans, n, paid[i]);
+        }
+        day += rand_r(&seed) % 300;
+        for (size_t i = 0; i < n; i++) {
+            const struct judgment_debt d =
+                owed_on_day(&loans[i].terms, loans[i].paid, loans[i].n, day);
+            for (size_t k = 0; k < OWED_BALANCES; k++) sums[k] += d.balances[k];
+        }
+        const struct judgment_debt whole = owed_on_day(&t, paid, paid_n, day);
+        const int64_t              rounding = (int64_t)(n + paid_n);
+        for (size_t k = 0; k < OWED_BALANCES; k++)
+            if (llabs(whole.balances[k] - sums[k]) > rounding ||
+                llabs(whole.overpaid - overpaid) > rounding)
+                fail_msg("seed %u, balance %zu: %lld, not %lld", first, k,
+                         (long long)whole.balances[k], (long long)sums[k]);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -200,6 +350,9 @@ int main(void)
         cmocka_unit_test(general_interest_runs_to_the_eve),
         cmocka_unit_test(money_takes_the_doubled_interest_last),
         cmocka_unit_test(instalments_fall_due_one_by_one_or_all_at_once),
+        cmocka_unit_test(the_dearer_row_is_paid_off_first_and_no_base_rises),
+        cmocka_unit_test(a_settlements_interest_precedes_the_principal_once_it_is_owed),
+        cmocka_unit_test(rows_side_by_side_are_a_loan_each),
         cmocka_unit_test(a_count_day_by_day_agrees_but_for_rounding),
         cmocka_unit_test(who_pays_what_he_is_told_owes_nothing_and_a_fen_less_does_not_do),
     };

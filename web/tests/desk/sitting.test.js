@@ -206,10 +206,12 @@ testIn('hearing', 'obstacles, wrong files and a changed figure are named', async
   await sees(form, /文书写的是.*12,?345/)
   assert.equal(await form.getByText('判项与文书主文一致').count(), 0)
   await checkPage(judge, 'sitting-form')
+  await form.getByLabel('未到期本金').fill('0') // The loan was declared due, and this is less.
   await press(form, /^确认判项/)
   await form.locator('[data-key="reason.principal"] input:focus').waitFor()
   await press(form, '放弃修改')
   await sees(form, '12,345.00 元')
+  await form.getByLabel('未到期本金').fill('0')
   await form.getByRole('radio', { name: '没有', exact: true }).check()
   await press(form, /^确认判项/)
   await sees(judge, '暂无待确认的判项')

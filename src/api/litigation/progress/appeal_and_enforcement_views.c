@@ -74,14 +74,15 @@ static void add_appeal_decision_prompt(const struct post_judgment_context *o,
 {
     const struct judgment_debt_summary *debt = o->suit.debt;
     const bool                          is_waiting = row->waits_for_review;
-    const int64_t less = debt->is_less_than_claimed ? claimed_minus_awarded_fen(debt) : 0;
     post_judgment_stage_set_status(stage, is_waiting ? "info" : "warn",
                                    is_waiting ? "不上诉，待复核" : "待本行决定", NULL);
     json_object_set_new(stage->json, "until", json_of_date_or_null(row->last));
     if (debt->is_less_than_claimed)
         post_judgment_stage_add_text(
-            stage, less > 0 ? sentence_with_yuan_json("判决金额比请求少 ", less, "。")
-                            : json_string("判决未支持全部请求。"));
+            stage, debt->refused > 0
+                       ? sentence_with_yuan_json("计至同一日并扣除还款后，判决金额比请求少 ",
+                                                 debt->refused, "。")
+                       : json_string("判决未支持全部请求。"));
     if (!is_waiting)
         post_judgment_stage_add_text(stage, json_string("决定不上诉的，请点击“不上诉”。"));
     offer_deadline_waiver_action(o, row, stage);

@@ -1,7 +1,9 @@
 #include "api/litigation/progress/deduction_view.h"
 
+#include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/judged/deduction_question.h"
+#include "app/litigation/judged/enforcement_requests.h"
 #include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
@@ -83,12 +85,25 @@ void deduction_view_add_lines(const struct post_judgment_context *o,
 void deduction_view_add_declined(const struct post_judgment_context *o,
                                  struct post_judgment_stage         *stage)
 {
-    int64_t declined = 0;
-    POOL_EACH(m, o->suit.debt->received) declined += m->place == PAYMENT_DECLINED ? m->amount : 0;
-    if (declined > 0)
-        post_judgment_stage_add_text(
-            stage,
-            sentence_with_yuan_json("法院未认定的还款 ", declined,
-                                    "仍记在本笔贷款，已从欠款中扣除，因此本行主张的金额少于判决。"
-                                    "该款属于其他贷款的，请更正还款记录。"));
+    DEFER(buf_fini) struct buf          rest = {0};
+    const struct judgment_debt_summary *debt = o->suit.debt;
+    int64_t                             declined = 0;
+    int32_t                             deducted_on = 0; /* at the earliest after the sums' day */
+    POOL_EACH(m, debt->received) {
+        if (m->place != PAYMENT_DECLINED) continue;
+        const int32_t day = judgment_day_of_recovery(m, &debt->suit->judged);
+        declined += m->amount;
+        if (day > deducted_on) deducted_on = day;
+    }
+    const bool is_deducted = deducted_on <= days_since_1970_or_zero(debt->day);
+    if (declined == 0 || buf_add_str(&rest, "仍记在本笔贷款，") != GZ_OK ||
+        (is_deducted
+             ? buf_add_str(&rest, "已从欠款中扣除，因此")
+             : append_prefixed_date("自", deducted_on, "起从欠款中扣除，届时", &rest)) != GZ_OK ||
+        buf_add_str(&rest, "本行主张的金额少于判决。该款属于其他贷款的，请更正还款记录。") !=
+            GZ_OK ||
+        buf_add_byte(&rest, 0) != GZ_OK)
+        return;
+    post_judgment_stage_add_text(
+        stage, sentence_with_yuan_json("法院未认定的还款 ", declined, (const char *)rest.p));
 }

@@ -19,6 +19,7 @@
 #include "app/litigation/judged/correction_entry.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/judged/officer_form.h"
+#include "app/litigation/judged/refused_money.h"
 #include "app/operative_part_json.h"
 #include "base/beijing.h"
 #include "base/text.h"
@@ -49,10 +50,12 @@ static json_t *claimed_vs_awarded_json(const struct judgment_debt_summary *debt,
                  {"律师费等费用", a.costs, g.costs, false},
                  {"合计", debt->claim.total, awarded_sums_total(g), false},
                  {"诉讼费", a.fee, g.fee, true}};
-    json_t *rows = json_array();
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const bool is_refused = is_entered && refused_money_find(debt, part, &pool).amount > 0;
+    json_t    *rows = json_array();
     for (size_t i = 0; i < COUNT_OF(lines); i++) {
         const bool is_below = is_entered && lines[i].given < lines[i].asked;
-        const bool is_less = is_below && !lines[i].is_fee;
+        const bool is_less = is_below && is_refused && !lines[i].is_fee;
         if (lines[i].asked + lines[i].given <= 0) continue;
         json_array_append_new(
             rows, JSON_OBJECT_OF(
@@ -132,16 +135,21 @@ static enum gz_err describe_continuing_interest(const struct operative_part *par
     return describe_interest_end_date(part, out);
 }
 
-static void add_rows_for_awarded_interest(const struct filed_claim    *asked,
-                                          const struct operative_part *part,
-                                          struct post_judgment_stage  *stage)
+static void add_rows_for_awarded_interest(const struct judgment_debt_summary *debt,
+                                          const struct operative_part        *part,
+                                          struct post_judgment_stage         *stage)
 {
-    DEFER(buf_fini) struct buf description = {0};
+    DEFER(buf_fini) struct buf          description = {0};
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct filed_claim            asked = refused_money_find(debt, part, &pool).claim;
     if (describe_continuing_interest(part, &description) == GZ_OK)
         json_array_append_new(
             stage->facts, JSON_OBJECT_OF(PUT("name", "利息"), PUT("says", buf_bytes(&description)),
-                                         PUT_IF(court_awarded_less_future_interest(asked, part),
+                                         PUT_IF(court_awarded_less_future_interest(&asked, part),
                                                 "is_less", json_true())));
+    if (part->payment_order != PAYMENT_ORDER_UNSTATED)
+        post_judgment_stage_add_labelled_row(
+            stage, "抵充顺序", json_string(payment_order_labels[part->payment_order]));
 }
 
 /* Adds a line for each instalment that the judgment orders. A line also says whether the instalment
@@ -178,7 +186,7 @@ static void add_rows_for_operative_part(const struct decided_suit_context *s,
                                     {"其他判项", part->other},
                                     {"另有判项", part->further_orders},
                                     {"裁判理由", part->grounds}};
-    add_rows_for_awarded_interest(&s->debt->claim, part, stage);
+    add_rows_for_awarded_interest(s->debt, part, stage);
     const struct judged_sums judged = filed_claim_judged_sums(&s->debt->claim, part);
     add_fee_row("按合同计算的利息",
                 judged.has_interest_of_claim ? awarded_sums_interest(judged.sums) : 0,

@@ -121,9 +121,9 @@ static json_t *appeal_prompt_title(const struct next_decision_context *x)
             GZ_OK ||
         !debt.is_less_than_claimed)
         return json_string("是否上诉");
-    const int64_t less = claimed_minus_awarded_fen(&debt);
-    return less > 0 ? sentence_with_yuan_json("判决金额比请求少 ", less, "，是否上诉")
-                    : json_string("判决未支持全部请求，是否上诉");
+    return debt.refused > 0
+               ? sentence_with_yuan_json("判决金额比请求少 ", debt.refused, "，是否上诉")
+               : json_string("判决未支持全部请求，是否上诉");
 }
 
 /* Builds the prompt at the top of a suit's page for an approaching deadline. The page shows the

@@ -8,6 +8,8 @@
 #include "app/court/desk/near_repayments.h"
 #include "app/court/desk/proposed_operative_part.h"
 #include "app/operative_part_json.h"
+#include "app/court/pleaded_facts.h"
+#include "app/pleaded_declaration.h"
 #include "base/chinese_date.h"
 #include "base/refusal.h"
 #include "base/wiped_buf.h"
@@ -115,6 +117,12 @@ static enum gz_err check_has_rulings(const struct case_dispute *dispute, bool *o
     return GZ_OK;
 }
 
+static bool is_declared_due(const json_t *elements)
+{
+    return pleaded_facts_notice_day(elements).year != 0 ||
+           pleaded_declaration_read(elements).is_made_now;
+}
+
 enum gz_err deducted_repayments_find(const struct decoded_suit *c, const struct operative_part *p,
                                      struct date decided_on, struct memory_pool *pool,
                                      struct deducted_repayments *out)
@@ -143,6 +151,9 @@ enum gz_err deducted_repayments_find(const struct decoded_suit *c, const struct 
                                                              : SUMS_OF_JUDGE;
     out->leaves_no_principal_open |=
         p->sums.principal == draft.sums.principal && a.award.principal_not_due == 0;
+    out->may_leave_principal_open = !out->leaves_no_principal_open &&
+                                    p->sums.principal < claim.sums.principal &&
+                                    (a.claim.has_open_term || is_declared_due(c->filing.elements));
     list_repayments(&a, sums, pool, out);
     /* Nobody is asked about a judgment that awards nothing. */
     if (sums == SUMS_OF_JUDGE || sums == SUMS_OF_APPEAL)

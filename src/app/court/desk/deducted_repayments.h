@@ -19,6 +19,8 @@ struct deducted_repayments {
     enum { DEDUCTIONS_LEFT_TO_BANK, DEDUCTIONS_KNOWN, DEDUCTIONS_ASKED } state;
     /* The principal is that of the claim, or of a draft in which all of it is due. */
     bool leaves_no_principal_open;
+    /* It is neither, but less than was claimed of a loan that was declared due early. */
+    bool may_leave_principal_open;
 };
 
 /* Holds the part's sums against the claim and the findings. This is slow unless they repeat the

@@ -241,6 +241,7 @@ static enum gz_err ask_about_repayments(const struct decision_document  *decisio
     if (json_object_get(form->form.values, "principal") == NULL) return GZ_OK;
     TRY(deducted_repayments_find(&form->check.court_case->decoded, &form->part,
                                  decision->decided_on, &form->pool, &list));
+    form->check.paper.may_leave_principal_open = list.may_leave_principal_open;
     return deducted_repayments_ask(&list, out);
 }
 
@@ -348,6 +349,8 @@ static enum gz_err add_findings(const struct decision_document *decision, const 
     TRY(deducted_repayments_find(&p->check.court_case->decoded, &p->part, decision->decided_on,
                                  &p->pool, &list));
     if (p->part.not_due < 0 && list.leaves_no_principal_open) p->part.not_due = 0;
+    p->check.paper.may_leave_principal_open = list.may_leave_principal_open && !decision->is_draft;
+    TRY(paper_form_check_open_principal(&p->check.paper, &p->part, why));
     return deducted_repayments_add_to_part(list, answers, &p->pool, &p->part, why);
 }
 

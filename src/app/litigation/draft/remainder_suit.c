@@ -87,8 +87,10 @@ static enum gz_err list_refused_interest(const struct loan_note       *n,
     const struct judgment_debt_terms *t = &suit->judged.terms;
     const int64_t              rate = value_timeline_value_on_day(&n->rates, t->counted_until);
     const int32_t              day = t->counted_until;
-    const struct judgment_rate on_principal = interest_stages_rate_on(t->on_principal, OWED_NEVER),
-                               on_interest = interest_stages_rate_on(t->on_interest, OWED_NEVER);
+    const struct judgment_rate on_principal =
+        interest_stages_lowest_rate_on(t->on_principal, t->awarded[OWED_PRINCIPAL], OWED_NEVER);
+    const struct judgment_rate on_interest =
+        interest_stages_lowest_rate_on(t->on_interest, t->awarded[OWED_INTEREST], OWED_NEVER);
     exact penalty = judgment_rate_sum_of_daily_values(&on_principal, day, day + 1);
     exact compound = judgment_rate_sum_of_daily_values(&on_interest, day, day + 1);
     if (t->contract != NULL) {

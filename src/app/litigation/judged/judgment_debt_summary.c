@@ -12,6 +12,7 @@
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/judged/court_settlement_from_plan.h"
 #include "app/litigation/judged/open_priorities.h"
+#include "app/litigation/judged/refused_money.h"
 #include "app/litigation/judged/uncompared_award.h"
 #include "base/wiped_buf.h"
 #include "litigation/security_wording.h"
@@ -33,12 +34,14 @@ bool court_reduced_party_liability(const struct filed_claim  *claim,
     struct money      max;
     POOL_EACH(one, claim->liable)
         if (strcmp(one->key, awarded->key) == 0) sued = *one;
-    const bool has_max = sued.max_liability != NULL &&
-                         money_decode(bytes_str(sued.max_liability), &max) == GZ_OK &&
-                         money_fen(max) != 0;
-    const bool is_whole =
+    const bool has_max =
+        sued.max_liability != NULL && money_decode(bytes_str(sued.max_liability), &max) == GZ_OK;
+    const int64_t limit = sued.liability == LIABLE_COLLATERAL ? sued.secured_max
+                          : has_max                           ? money_fen(max)
+                                                              : 0;
+    const bool    is_whole =
         awarded->liability == sued.liability || awarded->liability >= LIABLE_JOINT;
-    return !is_whole || (awarded->limit > 0 && (!has_max || awarded->limit < money_fen(max)));
+    return !is_whole || (awarded->limit > 0 && (limit <= 0 || awarded->limit < limit));
 }
 
 bool judgment_debt_summary_is_owner(const struct judgment_debt_summary *d,
@@ -102,7 +105,6 @@ static bool is_awarded_rate_below_claimed(const struct filed_claim    *claim,
                                           enum interest_base_kind      base_kind)
 {
     DEFER(pool_fini) struct memory_pool pool = {0};
-    struct interest_stages              stages;
     const int64_t claimed = base_kind == ACCRUES_ON_INTEREST && claim->compound_rate >= 0
                                 ? claim->compound_rate
                                 : claim->penalty_rates.highest;
@@ -115,63 +117,26 @@ static bool is_awarded_rate_below_claimed(const struct filed_claim    *claim,
                     awarded_principal_or_interest(base_kind, p->sums) &&
                 (row->rate.ceiling == 0 || row->rate.ceiling >= claimed);
     if (is_all_by_contract) return false;
-    if (!interest_periods_to_stages(p->periods, base_kind, p->sums, &pool, &stages)) return true;
+    const struct interest_stages stages =
+        interest_periods_to_stages(p->periods, base_kind, p->sums, &pool);
+    const int64_t whole = awarded_principal_or_interest(base_kind, p->sums);
     const int32_t first = (p->counted_until != 0 ? p->counted_until
                                                  : days_since_1970_or_zero(claim->interest_until)) +
                           1;
     const int32_t due = base_kind == ACCRUES_ON_PRINCIPAL && claim->penalty_from > first
                             ? claim->penalty_from
                             : first;
-    bool          is_below = interest_stages_rate_on(stages, due).fixed_rate < claimed;
+    bool is_below = interest_stages_lowest_rate_on(stages, whole, due).fixed_rate < claimed;
     if (due > first)
-        is_below |= interest_stages_rate_on(stages, first).fixed_rate < claim->lowest_rate;
+        is_below |=
+            interest_stages_lowest_rate_on(stages, whole, first).fixed_rate < claim->lowest_rate;
     POOL_EACH(stage, stages) {
         const int64_t least = stage->from < due ? claim->lowest_rate : claimed;
-        is_below |=
-            stage->rate.term != LPR_NONE || (stage->from > first && stage->rate.fixed_rate < least);
+        const int64_t lowest =
+            interest_stages_lowest_rate_on(stages, whole, stage->from).fixed_rate;
+        is_below |= stage->rate.term != LPR_NONE || (stage->from > first && lowest < least);
     }
     return is_below;
-}
-
-/* Returns the awarded total. Without a day for its sums, a part awards its interest as periods, so
- * they count up to the claim's day. */
-static int64_t total_to_compare(const struct filed_claim *claim, const struct operative_part *p)
-{
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    const int32_t                       day = days_since_1970_or_zero(claim->interest_until) + 1;
-    if (p->counted_until != 0 || claim->interest_until.year == 0)
-        return awarded_sums_total(p->sums);
-    const struct judged_sums   judged = filed_claim_judged_sums(claim, p);
-    struct judgment_debt_terms terms = operative_part_debt_terms(p, judged, day, &pool);
-    struct judgment_debt       debt;
-    terms.contract = filed_claim_continue(claim, p, &pool);
-    terms.pay_by = OWED_NEVER;
-    if (judgment_debt_calculate(&terms, (struct targeted_payments){0}, day, NULL, &debt) != GZ_OK)
-        return awarded_sums_total(judged.sums);
-    return debt.total - terms.awarded[OWED_COURT_FEE];
-}
-
-int64_t claimed_minus_awarded_fen(const struct judgment_debt_summary *d)
-{
-    return d->claim.total - total_to_compare(&d->claim, d->operative_part);
-}
-
-/* A court that counts interest to a later day than the claim must add the interest for those days.
- * Only the least of it is expected: that on the principal, by 365 days, less a yuan for rounding.
- */
-static bool lacks_interest_up_to_cutoff(const struct filed_claim    *claim,
-                                        const struct operative_part *p)
-{
-    const int64_t days = p->counted_until - days_since_1970_or_zero(claim->interest_until);
-    const int64_t rate = claim->penalty_rates.lowest;
-    if (claim->interest_until.year == 0 || days <= 0 || !claim->has_rates) return false;
-    int64_t penalty_days = (int64_t)p->counted_until + 1 - claim->penalty_from;
-    if (penalty_days > days) penalty_days = days;
-    if (penalty_days < 0) penalty_days = 0;
-    const exact rates =
-        (exact)claim->lowest_rate * (days - penalty_days) + (exact)rate * penalty_days;
-    const exact least = claim->sums.principal * rates / ((exact)365 * PPM * PPM) - 100;
-    return awarded_sums_total(p->sums) - p->sums.costs - (claim->total - claim->sums.costs) < least;
 }
 
 static bool lacks_a_defendant(const struct filed_claim *claim, const struct operative_part *p)
@@ -226,23 +191,29 @@ bool court_awarded_less_future_interest(const struct filed_claim    *claim,
             is_awarded_rate_below_claimed(claim, p, ACCRUES_ON_INTEREST));
 }
 
-/* Returns whether the court awarded less than the bank claimed. Past interest is compared only as
- * part of the total, because courts often award ordinary, penalty and compound interest in one
- * sum. */
-static bool awards_less_than_claimed(const struct judgment_debt_summary *d,
-                                     const struct operative_part        *p)
+/* A court also dismisses the rest of a claim that a payment has met, which the bank does not lose.
+ */
+static bool dismisses_unmet_claim(const struct judgment_debt_summary *d,
+                                  const struct refused_money         *refused)
 {
     const struct operative_part *sent = court_operative_part_if_ready(d->suit);
-    if ((sent != NULL && sent->dismisses_rest) || p->is_collateral_first || p->own_fee > 0 ||
-        open_priorities_leave_refusal(&d->claim, p))
+    return sent != NULL && sent->dismisses_rest &&
+           (!refused->has_deductions || d->claim.has_own_claims);
+}
+
+/* Returns whether the court awarded less than the bank claimed. The sums are compared only as a
+ * total, because courts often award ordinary, penalty and compound interest in one sum. */
+static bool awards_less_than_claimed(const struct judgment_debt_summary *d,
+                                     const struct operative_part        *p,
+                                     const struct refused_money         *refused)
+{
+    if (refused->amount > 0 || dismisses_unmet_claim(d, refused) || p->is_collateral_first ||
+        p->own_fee > 0 || p->is_limit_shared || open_priorities_leave_refusal(&d->claim, p) ||
+        lacks_a_defendant(&d->claim, p))
         return true;
-    if (p->is_limit_shared) return true;
-    if (lacks_a_defendant(&d->claim, p) || lacks_interest_up_to_cutoff(&d->claim, p)) return true;
     POOL_EACH(one, p->liable)
         if (court_reduced_party_liability(&d->claim, one)) return true;
-    return total_to_compare(&d->claim, p) < d->claim.total ||
-           p->sums.principal < d->claim.sums.principal || p->sums.costs < d->claim.sums.costs ||
-           court_awarded_less_future_interest(&d->claim, p);
+    return court_awarded_less_future_interest(&refused->claim, p);
 }
 
 /* Whether `other` holds more than the platform's summary of the priorities. The rest is in the
@@ -277,7 +248,10 @@ const struct operative_part *judgment_debt_summary_full_win(const struct judgmen
     if (d->claim.has_unread_amendment || d->claim.has_own_claims) return NULL;
     if (p->days_to_pay > USUAL_DAYS_TO_PAY_MAX || has_worded_orders(&d->claim, p->other))
         return NULL;
-    return awards_less_than_claimed(d, p) || uncompared_award_exists(&d->claim, p) ? NULL : p;
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct refused_money          refused = refused_money_find(d, p, &pool);
+    if (pool.has_failed || uncompared_award_exists(&d->claim, p)) return NULL;
+    return awards_less_than_claimed(d, p, &refused) ? NULL : p;
 }
 
 /* Without a balance, the sum itself needs the day. */
@@ -307,8 +281,11 @@ static enum gz_err set_debt_from_operative_part(const struct loan_history    *hi
         .overdue = s->overdue,
         .overpaid = s->overpaid};
     TRY(add_liable_parties(history, d));
-    d->is_less_than_claimed =
-        !part->is_stand_in && !d->claim.lacks_complaint && awards_less_than_claimed(d, part);
+    const struct refused_money refused = refused_money_find(d, part, &d->pool);
+    TRY(pool_check_for_failed_allocation(&d->pool));
+    d->refused = refused.amount;
+    d->is_less_than_claimed = !part->is_stand_in && !d->claim.lacks_complaint &&
+                              awards_less_than_claimed(d, part, &refused);
     return enforcement_requests_write_sentences(d);
 }
 

@@ -61,6 +61,7 @@ struct judgment_debt_summary {
     const struct operative_part *operative_part;
     /* The court awarded less than claimed, or released a defendant. */
     bool                         is_less_than_claimed;
+    int64_t                      refused; /* refused_money.h */
     /* True if the debt is an estimate, because a loan prime rate (LPR) or the penalty in a court
      * settlement is not known. */
     bool                         is_estimate;
@@ -100,12 +101,10 @@ bool judgment_debt_summary_shares_limit(const struct judgment_debt_summary *d,
                                         const struct judgment_debtor       *b);
 
 /* Returns whether the court held the party liable for less than the bank claimed. */
-bool    court_reduced_party_liability(const struct filed_claim  *claim,
-                                      const struct liable_party *awarded);
+bool court_reduced_party_liability(const struct filed_claim  *claim,
+                                   const struct liable_party *awarded);
 /* Returns whether the court awarded less future interest than the bank claimed. */
-bool    court_awarded_less_future_interest(const struct filed_claim    *claim,
-                                           const struct operative_part *p);
-/* Returns how many fen less the operative part awards than the bank claimed. */
-int64_t claimed_minus_awarded_fen(const struct judgment_debt_summary *d);
+bool court_awarded_less_future_interest(const struct filed_claim    *claim,
+                                        const struct operative_part *p);
 /* Whether enforcement waits, because nothing shows that the time to pay has ended. */
-bool    judgment_debt_summary_awaits_pay_by(const struct judgment_debt_summary *d);
+bool judgment_debt_summary_awaits_pay_by(const struct judgment_debt_summary *d);

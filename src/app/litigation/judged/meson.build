@@ -15,5 +15,6 @@ app_sources += files(
   'court_settlement_from_plan.c',
   'parse_operative_part_form.c',
   'print_recovered_payments.c',
+  'refused_money.c',
   'uncompared_award.c',
 )

@@ -327,10 +327,32 @@ enum gz_err officer_form_open(const struct decided_suit_context *s,
     return propose_values(out);
 }
 
+static const struct form_choice payment_orders[] = {{INTEREST_FIRST_LABEL, NULL},
+                                                    {PRINCIPAL_FIRST_LABEL, NULL},
+                                                    {COSTS_THEN_PRINCIPAL_LABEL, NULL},
+                                                    {"文书未写明", NULL},
+                                                    {0}};
+
+/* A lower principal of a loan whose term had not ended may be just the part that was due. */
+static bool may_leave_principal_open(const struct filed_claim    *claim,
+                                     const struct operative_part *p)
+{
+    const int32_t day = filed_claim_judged_sums(claim, p).day;
+    if (p->document_kind != DECIDED_BY_JUDGMENT ||
+        p->sums.principal + LOAN_LITTLE_FEN >= claim->sums.principal)
+        return false;
+    POOL_EACH(note, claim->notes)
+        if (date_to_days(note->terms.maturity) > day + 1) return true;
+    return false;
+}
+
 struct operative_part officer_form_read(struct officer_form *f, struct form *form)
 {
     static const struct form_field last[] = {
-        {"grounds", "裁判理由", TEXT, OPTIONAL, .hint = "与请求不一致的，请写明原因。"}, {0}};
+        {"payment_order", "抵充顺序", TYPED_CHOICE, OPTIONAL, .choices = payment_orders,
+         .hint = "文书未写明的，按合同约定的顺序抵充。"},
+        {"grounds", "裁判理由", TEXT, OPTIONAL, .hint = "与请求不一致的，请写明原因。"},
+        {0}};
     static const struct form_field     reason = {"reason", "理由", TEXT};
     const struct decided_suit_context *s = f->suit;
     f->beside.definition.last_fields = last;
@@ -339,7 +361,11 @@ struct operative_part officer_form_read(struct officer_form *f, struct form *for
         form_declare_and_read_field(
             form, &reason,
             court_operative_part_to_prefill(s->debt->suit) != NULL ? "按法院确认的判项更正" : NULL);
-    return operative_part_form_read(form, &f->beside.definition, &f->pool);
+    const struct operative_part p = operative_part_form_read(form, &f->beside.definition, &f->pool);
+    f->beside.form.may_leave_principal_open =
+        (p.sums.principal > 0 || json_object_size(form->errors) == 0) &&
+        may_leave_principal_open(&s->debt->claim, &p);
+    return p;
 }
 
 static json_t *declared_fields(struct officer_form *f)

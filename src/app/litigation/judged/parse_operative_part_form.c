@@ -139,6 +139,7 @@ enum gz_err parse_operative_part_form(struct officer_form *f, const json_t *requ
     struct operative_part              p = officer_form_read(f, &form);
     TRY(form_finish_and_report_errors(&form, why));
     TRY(check_award_against_claim(s, &p, request, why));
+    TRY(paper_form_check_open_principal(&f->beside.form, &p, why));
     if (is_adopted) p.outcome.mark = sent->is_compared ? MARK_EQUAL : MARK_CHECKED;
     else TRY(paper_form_conclude(&f->beside.form, request, &f->pool, &p, why));
     /* The form has no field for the judge's 另有判项, so that an officer cannot drop it. */

@@ -221,13 +221,11 @@ static enum gz_err cache_loan_and_suit_debts(const struct loan_history       *hi
 static bool has_estimated_rate(const struct judged_debt_inputs *judged, int32_t day)
 {
     const struct judgment_debt_terms *t = &judged->terms;
-    const struct judgment_rate        on_principal = interest_stages_rate_on(t->on_principal, day),
-                                      on_interest = interest_stages_rate_on(t->on_interest, day);
     if (judgment_rate_is_estimate(&t->late.rate, day)) return true;
     if (judged->balance != NULL && judged->balance->restart.interest != RESTART_AS_JUDGED)
         return judgment_rate_is_estimate(&judged->balance->restart.rate, day);
-    return judgment_rate_is_estimate(&on_principal, day) ||
-           judgment_rate_is_estimate(&on_interest, day);
+    return interest_stages_are_estimate(t->on_principal, day) ||
+           interest_stages_are_estimate(t->on_interest, day);
 }
 
 static enum gz_err cache_suit_stages_and_report_figures(int64_t                          loan_id,

@@ -6,6 +6,7 @@
 #include "api/litigation/progress/deduction_fixture.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
 #include "app/litigation/deadline/enter_deadline_event.h"
+#include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/judged/balance_entry.h"
 #include "app/litigation/judged/enter_judgment_details.h"
 #include "app/litigation/history_fixture.h"
@@ -94,8 +95,8 @@ static void confirm(const struct judged_desk *d, int hour, const char *changes)
                                "sm3", json_of_hash(paper.sm3)));
 }
 
-/* A new reference. */
-static json_t *judgment_stage(struct judged_desk *d)
+/* A new array, with the newest stage first. */
+static json_t *all_stages(struct judged_desk *d)
 {
     DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
     DEFER(json_unref) json_t                        *stages = json_array();
@@ -107,15 +108,28 @@ static json_t *judgment_stage(struct judged_desk *d)
     assert_ok(loan_deadlines_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
     assert_ok(post_judgment_append_stages(
         &(struct post_judgment_context){suit_of(d), &loan, &d->officer, l.db}, stages));
+    return json_incref(stages);
+}
+
+/* A new reference. */
+static json_t *judgment_stage(struct judged_desk *d)
+{
+    DEFER(json_unref) json_t *stages = all_stages(d);
     return json_incref(json_array_get(stages, json_array_size(stages) - 1));
+}
+
+/* Takes the JSON over. */
+static void assert_json_has(json_t *json, const char *words)
+{
+    char *text = json_dumps(json, JSON_COMPACT);
+    if (strstr(text, words) == NULL) fail_msg("%s is not in %s", words, text);
+    free(text);
+    json_decref(json);
 }
 
 static void assert_stage_has(struct judged_desk *d, const char *words)
 {
-    DEFER(json_unref) json_t *stage = judgment_stage(d);
-    char                     *text = json_dumps(stage, JSON_COMPACT);
-    if (strstr(text, words) == NULL) fail_msg("%s is not in %s", words, text);
-    free(text);
+    assert_json_has(judgment_stage(d), words);
 }
 
 static bool is_due(struct judged_desk *d)
@@ -348,6 +362,60 @@ static void only_a_compared_judgment_for_the_whole_claim_is_a_full_win(void **st
     take_step(&d, enter_judgment, "{'fee':'1'}");
     read_debt(&d);
     assert_null(judgment_debt_summary_full_win(&d.debt));
+}
+
+#define HE "379902198503120021"
+
+static void a_mortgagor_may_owe_up_to_the_maximum_that_was_claimed(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_against(
+        state,
+        CLAIM_WITH("'defendants':[{'name':'何静','role':'owner'}],"
+                   "'collateral':[{'object':'商铺','owner':'何静','max':'540000.00'}],"),
+        "{'subject':['JJ-1']," AGAINST(PERSON("林晓岚", LIN) "," PERSON("何静", HE)) "}");
+    record_on(d.sued.loan, "2024-03-01", "loan.party",
+              "'role':'抵押人','name':'何静','id_type':'居民身份证','id_number':'" HE "'");
+#define UP_TO(max)                                                                                 \
+    SECURED("'part':'thing','max':'" max "'") "'priorities':[{'item':1,'granted':true}]}"
+    confirm(&d, 10, UP_TO("540000.00"));
+    read_debt(&d);
+    assert_non_null(judgment_debt_summary_full_win(&d.debt));
+    confirm(&d, 11, UP_TO("539999.99"));
+    read_debt(&d);
+    assert_null(judgment_debt_summary_full_win(&d.debt));
+}
+
+/* The draft dismisses the rest of a claim whose sums a repayment has lowered. */
+static void a_claim_that_is_granted_less_a_repayment_is_a_full_win(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    confirm(&d, 10,
+            "{'text_compared':true,'dismisses_rest':true,'principal':'295000.00',"
+            "'accrues':[{'on':'principal','base':'295000.00','rate':'6.525'},"
+            "{'on':'interest','base':'3697.50','rate':'6.525'}],"
+            "'repayments':[{'on':'2026-11-16','amount':'5000.00'}]}");
+    read_debt(&d);
+    assert_null(judgment_debt_summary_full_win(&d.debt));
+    record_repayment(d.sued.loan, "2026-11-16", "5000.00", "0.00", "");
+    read_debt(&d);
+    assert_non_null(judgment_debt_summary_full_win(&d.debt));
+}
+
+static void a_declined_payment_is_called_deducted_once_it_is(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_judged(state);
+    record_repayment(d.sued.loan, "2026-12-17", "5000.00", "0.00", "");
+    confirm(&d, 10,
+            "{'counted_until':'2026-12-17','all_repayments':true,"
+            "'declined':[{'on':'2026-12-17','amount':'5000.00'}]}");
+    take_step(&d, enter_judgment, "{}");
+    d.today = "2026-12-17";
+    assert_json_has(all_stages(&d), "自2026年12月18日起从欠款中扣除");
+    assert_int_equal(d.debt.owed.total, 30877804);
+    assert_json_has(debt_full_json(d.history, "S", d.history->day), "自次日起扣除");
+    d.today = "2026-12-18";
+    assert_json_has(all_stages(&d), "已从欠款中扣除");
+    assert_int_equal(d.debt.owed.total, 30377804);
 }
 
 static void a_correction_puts_the_waived_appeal_in_doubt(void **state)
@@ -815,6 +883,9 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_settlement_has_an_answer_for_each_security),
         INSTALLED_TEST(further_orders_stay_with_the_entry_and_nothing_is_green),
         INSTALLED_TEST(the_page_says_what_the_court_has_compared),
+        INSTALLED_TEST(a_mortgagor_may_owe_up_to_the_maximum_that_was_claimed),
+        INSTALLED_TEST(a_claim_that_is_granted_less_a_repayment_is_a_full_win),
+        INSTALLED_TEST(a_declined_payment_is_called_deducted_once_it_is),
         INSTALLED_TEST(foreign_data_fill_in_no_form)};
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);

@@ -326,6 +326,30 @@ static void damages_and_a_limit_on_principal_are_named_so(void **state)
     assert_debt(&d, "orders/2", "林晓岚支付违约金5,000.00元。");
     assert_debt(&d, "orders/3",
                 "周建对上述债务在本金最高额50,000.00元及相应的利息、费用范围内承担连带清偿责任。");
+    d.today = "2026-04-27";
+    assert_debt(&d, "owed/delay", "183.75"); /* ten days on 105,000 */
+}
+
+#define SIDE_BY_SIDE(rows)                                                                         \
+    "{'principal':'200000','interest':'0','penalty':'0','compound':'0','costs':'0','fee':'0',"     \
+    "'counted_until':'2026-01-11','runs':'按另定的年利率','periods':'" rows "'"
+
+/* By 12 April, 90 days have run. The dearer row bears 50.00 a day, and the other 10.00. */
+static void rates_side_by_side_are_debts_side_by_side(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2026-04-17", JUDGED_2026);
+    take_step(&d, enter_judgment, SIDE_BY_SIDE("本金 合同 100000 3.6%\\n本金 合同 100000 18%") "}");
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2026-04-12','amount':'54500','way':'法院执行款'}");
+    assert_debt(&d, "owed/principal", "150000.00");
+    assert_debt(&d, "owed/interest", "1075.00");
+    (void)snprintf(d.record, sizeof d.record, "%s",
+                   judgment_current_operative_part(d.history, "S")->record);
+    take_step(&d, enter_judgment, SIDE_BY_SIDE("本金 合同 50000 18%") AGAIN "}");
+    assert_debt(&d, "owed/total", "147750.00");
+    take_step(&d, enter_judgment,
+              SIDE_BY_SIDE("本金 合同 100000 LPR\\n本金 合同 100000 五年期LPR") AGAIN "}");
+    assert_debt(&d, "owed/principal", "146375.00"); /* 875.00 went to the interest at 3.5 % */
 }
 
 static void a_late_settlement_is_not_paid_off(void **state)
@@ -348,10 +372,16 @@ static void a_late_settlement_is_not_paid_off(void **state)
                    judgment_current_operative_part(d.history, "S")->record);
     take_step(&d, enter_court_settlement,
               LATE(AGAIN ",'late_rate':'12%','late_from':'2025-12-23'"));
+    /* The transfer has paid 7,326.67 of interest first, so as much principal bears 82 days more. */
+    assert_debt(&d, "owed/principal", "7326.67");
+    assert_debt(&d, "due", "7526.93");
+    take_step(&d, enter_court_settlement, LATE(AGAIN ",'payment_order':'本金、费用、利息'"));
     assert_debt(&d, "due", "7326.67");
     assert_debt(&d, "orders/0", "林晓岚支付调解书约定的逾期违约金（含逾期利息）7,326.67元。");
-    take_step(&d, enter_court_settlement, LATE(AGAIN ",'late_from':'','late_sum':'1000'"));
-    assert_debt(&d, "due", "2840.00"); /* 92 days on 60,000 */
+    take_step(&d, enter_court_settlement,
+              LATE(AGAIN ",'late_from':'','late_sum':'1000','payment_order':''"));
+    assert_debt(&d, "owed/principal", "1840.00"); /* 92 days on 60,000 */
+    assert_debt(&d, "due", "2890.29");
     d.today = "2026-06-30";
     assert_debt(&d, "owed/total", "60000.00");
     d.today = "2026-12-21";
@@ -399,6 +429,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(nothing_is_requested_against_a_dead_guarantor),
         INSTALLED_TEST(a_suit_from_the_counter_adds_its_costs),
         INSTALLED_TEST(damages_and_a_limit_on_principal_are_named_so),
+        INSTALLED_TEST(rates_side_by_side_are_debts_side_by_side),
         INSTALLED_TEST(a_late_settlement_is_not_paid_off),
         INSTALLED_TEST(money_from_an_auction_counts_from_the_ruling),
         INSTALLED_TEST(two_payments_of_one_amount_are_two),

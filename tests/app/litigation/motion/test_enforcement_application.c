@@ -245,7 +245,7 @@ static void enforcement_names_each_rate_and_keeps_to_a_limit(void **state)
                 "在最高额50,000.00元内承担连带清偿责任，扣除其已经支付的，尚余30,000.00元");
     assert_says(text_at(x, LETTER), "申请人已收到20,000.00元：2025年5月10日周建支付20,000.00元。");
     assert_says(text_at(x, LETTER), ". 民事判决书（另行提交）\n");
-    assert_says(text_at(x, "papers/1/foot"), "加权平均");
+    assert_says(text_at(x, "papers/1/foot"), "按利率从高到低逐笔抵充");
     assert_sheet_adds_up(x);
     json_decref(batch_upload_submit(x, MOTION_ENFORCEMENT, "refused"));
 

@@ -123,27 +123,52 @@ static bool are_dated_sums_equal(const struct dated_sum *a, size_t a_n, const st
     return a_n == b_n;
 }
 
-static int64_t principal_on_day(const struct judgment_debt_terms *t, int32_t day)
+/* The rows of one kind that run on a day, and the awarded sum of that kind. */
+struct running_rows {
+    struct interest_stages stages;
+    int64_t                whole;
+};
+
+static int64_t base_at_rate(struct running_rows rows, struct judgment_rate rate)
 {
-    int64_t base = INTEREST_BASE_UNPAID;
-    POOL_EACH(stage, t->on_principal)
-        if (stage->from <= day) base = stage->base;
-    return base == t->awarded[OWED_PRINCIPAL] ? INTEREST_BASE_UNPAID : base;
+    int64_t sum = 0;
+    POOL_EACH(stage, rows.stages)
+        if (is_same_rate(stage->rate, rate)) sum += stage->base < 0 ? rows.whole : stage->base;
+    return sum;
 }
 
-/* The principal that bears interest is compared only if the court's version names it. */
+/* Where the court names no higher principal, the bank adds the deducted payments to it. */
+static bool has_same_base_at_rate(struct running_rows court, struct running_rows entered,
+                                  struct judgment_rate rate)
+{
+    const int64_t a = base_at_rate(court, rate), b = base_at_rate(entered, rate);
+    if (rate.fixed_rate == 0 && rate.term == LPR_NONE) return true;
+    return a == b || (a == court.whole && b >= entered.whole && b > 0);
+}
+
+static bool has_same_rows(struct running_rows court, struct running_rows entered)
+{
+    bool is_same = true;
+    POOL_EACH(stage, court.stages) is_same &= has_same_base_at_rate(court, entered, stage->rate);
+    POOL_EACH(stage, entered.stages) is_same &= has_same_base_at_rate(court, entered, stage->rate);
+    return is_same || court.whole == 0;
+}
+
+static struct running_rows rows_on_day(const struct judgment_debt_terms *t,
+                                       enum judgment_debt_component component, int32_t day)
+{
+    const struct interest_stages all =
+        component == OWED_PRINCIPAL ? t->on_principal : t->on_interest;
+    return (struct running_rows){interest_stages_of_day(all, day), t->awarded[component]};
+}
+
 static bool is_same_interest_on_day(const struct judgment_debt_terms *court,
                                     const struct judgment_debt_terms *entered, int32_t day)
 {
-    bool names_bases = false;
-    POOL_EACH(stage, court->on_principal) names_bases |= stage->base != INTEREST_BASE_UNPAID;
-    return (court->awarded[OWED_PRINCIPAL] == 0 ||
-            is_same_rate(interest_stages_rate_on(court->on_principal, day),
-                         interest_stages_rate_on(entered->on_principal, day))) &&
-           (court->awarded[OWED_INTEREST] == 0 ||
-            is_same_rate(interest_stages_rate_on(court->on_interest, day),
-                         interest_stages_rate_on(entered->on_interest, day))) &&
-           (!names_bases || principal_on_day(court, day) == principal_on_day(entered, day));
+    return has_same_rows(rows_on_day(court, OWED_PRINCIPAL, day),
+                         rows_on_day(entered, OWED_PRINCIPAL, day)) &&
+           has_same_rows(rows_on_day(court, OWED_INTEREST, day),
+                         rows_on_day(entered, OWED_INTEREST, day));
 }
 
 static bool has_same_stages(const struct judgment_debt_terms *court,

@@ -4,6 +4,7 @@
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/course/unknown_days.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/debt/omitted_delay.h"
 #include "app/litigation/history/debt/stopped_debt.h"
 #include "app/record/intake_closed.h"
@@ -228,8 +229,18 @@ static enum gz_err explain_unknown_days(const struct loan_history *h, const char
     return omitted_delay_describe(loan_history_suit_by_reference(h, suit), d, out);
 }
 
+/* A payment that the sums lack lowers the debt only after their day. */
+static bool awaits_deduction(const struct suit_in_history *suit, struct date day)
+{
+    POOL_EACH(m, suit->received_payments)
+        if (suit->part != NULL && date_to_days(m->on) <= date_to_days(day) &&
+            judgment_day_of_recovery(m, &suit->judged) > date_to_days(day))
+            return true;
+    return false;
+}
+
 static enum gz_err explain_debt(const struct loan_history *h, const struct loan_debt *d,
-                                struct buf *out)
+                                struct date day, struct buf *out)
 {
     const char *suit = loan_newest_suit_reference(h);
     if (d->is_all_sold) return buf_add_str(out, "债权已转让，欠款请向受让人核对。");
@@ -242,7 +253,12 @@ static enum gz_err explain_debt(const struct loan_history *h, const struct loan_
         return buf_add_str(out, "和解方案已履行完毕，借款人和保证人均无欠款。");
     const bool has_balance =
         suit != NULL && loan_history_suit_by_reference(h, suit)->judged.balance != NULL;
-    if (!has_balance || d->basis == DEBT_UNKNOWN || d->basis == DEBT_MIXED)
+    const bool is_ahead_of_payment = (d->basis == DEBT_JUDGMENT || d->basis == DEBT_SETTLEMENT) &&
+                                     !has_balance && suit != NULL &&
+                                     awaits_deduction(loan_history_suit_by_reference(h, suit), day);
+    if (is_ahead_of_payment)
+        TRY(buf_add_str(out, "按裁判文书计算，文书未扣除的回款自次日起扣除。"));
+    else if (!has_balance || d->basis == DEBT_UNKNOWN || d->basis == DEBT_MIXED)
         TRY(buf_add_str(out, debt_bases[d->basis].explanation));
     if (d->basis == DEBT_UNKNOWN) return GZ_OK;
     if (has_balance) TRY(buf_add_str(out, "按核定的余额续算，已扣除此后的回款。"));
@@ -271,7 +287,7 @@ enum gz_err debt_statement_for_printing(const struct loan_history *h, struct dat
         out->total = (struct optional_amount){true, money_of_fen(d.sums.total)};
         out->components = split_debt_into_components(&d.sums);
     }
-    return explain_debt(h, &d, explanation);
+    return explain_debt(h, &d, day, explanation);
 }
 
 static bool awaits_adoption_of_court_part(const struct loan_history *h, const char *suit,
@@ -290,7 +306,7 @@ json_t *debt_full_json(const struct loan_history *h, const char *suit, struct da
     DEFER(json_unref) json_t  *owed = debt_summary_json(h, &d, day);
     const bool                 awaits_adoption = awaits_adoption_of_court_part(h, suit, &d);
     if ((awaits_adoption ? buf_add_str(&explanation, "法院已确认判项，核对并采用后即可计算欠款。")
-                         : explain_debt(h, &d, &explanation)) != GZ_OK)
+                         : explain_debt(h, &d, day, &explanation)) != GZ_OK)
         return NULL;
     if (awaits_adoption) json_object_set_new(owed, "awaits_adoption", json_true());
     const struct date lagging = note_in_history_lagging_day(h, suit);

@@ -20,6 +20,7 @@
 #include "litigation/daily_penalty_interest.h"
 #include "litigation/json_calculation_in_growing_arena.h"
 #include "litigation/judged/operative_part.h"
+#include "litigation/security_wording.h"
 #include "litigation/suit_draft_state.h"
 
 /* --- reading the amounts and collateral claimed in the complaint ------------------------------ */
@@ -106,13 +107,18 @@ static void lower_to_rate_of(const json_t *terms, int64_t *lowest)
         *lowest = rate;
 }
 
+static const json_t *notes_of_claim(const json_t *suit)
+{
+    return json_path_get(suit, "claim/notes");
+}
+
 static void read_declaration(const struct loan_history *history, const char *reference,
                              const json_t *complaint, struct filed_claim *out)
 {
     if (loan_history_suit_by_reference(history, reference)->declaration.notes.n == 0) return;
     const struct date served_on = due_by_complaint_service_day(history, reference);
     out->penalty_from = served_on.year == 0 ? LOAN_NEVER : days_since_1970_or_zero(served_on);
-    JSON_EACH(note, json_path_get(complaint, "claim/notes")) {
+    JSON_EACH(note, notes_of_claim(complaint)) {
         lower_to_rate_of(note, &out->lowest_rate);
         JSON_EACH(step, json_path_get(note, "rate_steps"))
             lower_to_rate_of(step, &out->lowest_rate);
@@ -172,7 +178,7 @@ static void read_payments_of_claim(const json_t *suit, struct memory_pool *pool,
 static void read_term_of_claim(const json_t *suit, struct filed_claim *out)
 {
     int32_t first_overdue = 0, end_of_term = 0;
-    read_start_of_claim(json_path_get(suit, "claim/notes"), out);
+    read_start_of_claim(notes_of_claim(suit), out);
     JSON_EACH(step, steps_of_claim(suit)) {
         const char   *kind = json_member_str(step, "kind");
         const int32_t from = day_of_member(step, "from"), end = day_of_member(step, "to");
@@ -190,6 +196,15 @@ static void read_term_of_claim(const json_t *suit, struct filed_claim *out)
     out->has_paid_interest = true;
 }
 
+static void add_secured_max(const char *owners, int64_t max, struct filed_claim *claim)
+{
+    POOL_EACH(sued, claim->liable) {
+        if (!security_wording_has_owner(bytes_str(owners), bytes_str(sued->name))) continue;
+        if (sued->secured_max < 0 || max == 0) sued->secured_max = max;
+        else if (sued->secured_max > 0) sued->secured_max += max;
+    }
+}
+
 static enum gz_err read_claimed_collateral(const json_t *suit, struct memory_pool *pool,
                                            struct filed_claim *current_claim)
 {
@@ -200,6 +215,7 @@ static enum gz_err read_claimed_collateral(const json_t *suit, struct memory_poo
         const char                *owners = pool_copy_string(pool, bytes_str(item.owners));
         POOL_APPEND(pool, current_claim->collateral, &name);
         POOL_APPEND(pool, current_claim->collateral_owners, &owners);
+        add_secured_max(owners, money_fen(json_member_money(asset, "max")), current_claim);
         TRY(buf_add_all(&text, text.n == 0 ? "原告对" : "、", name));
     }
     if (text.n > 0) TRY(buf_add_str(&text, "折价或者拍卖、变卖所得的价款优先受偿"));
@@ -231,10 +247,10 @@ static void read_sued_parties(const struct loan_history *history, const char *re
         if (!suit_has_current_defendant(history, reference, party->key)) continue;
         const json_t     *d = find_defendant_json_of_party(history, suit, party->key);
         const char       *max = json_string_value(json_path_get(d, "guarantee/max"));
-        struct sued_party one = {party->key, party->label,
-                                 json_member_is(d, "role", "owner") ? LIABLE_COLLATERAL
-                                                                    : LIABLE_DEBTOR,
-                                 max == NULL ? NULL : pool_copy_string(pool, bytes_str(max))};
+        struct sued_party one = {
+            party->key, party->label,
+            json_member_is(d, "role", "owner") ? LIABLE_COLLATERAL : LIABLE_DEBTOR,
+            max == NULL ? NULL : pool_copy_string(pool, bytes_str(max)), .secured_max = -1};
         if (party->is_guarantor)
             one.liability = party->mode == GUARANTEE_MODE_GENERAL ? LIABLE_GENERAL : LIABLE_JOINT;
         POOL_APPEND(pool, current_claim->liable, &one);

@@ -15,6 +15,8 @@ struct sued_party {
     const char    *key, *name;
     enum liability liability;
     const char *max_liability; /* the guarantee's maximum, as written in the suit; NULL if none */
+    /* The total of the maximums of his collateral. 0: an item has none; -1: he has no item. */
+    int64_t     secured_max;
 };
 struct unamended_claim {
     struct awarded_sums sums;

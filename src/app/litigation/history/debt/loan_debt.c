@@ -61,11 +61,10 @@ static bool is_debt_estimated(const struct judgment_debt_terms *t, const struct 
 {
     const int32_t last =
         t->interest_until != 0 && t->interest_until < day ? t->interest_until : day - 1;
-    const struct judgment_rate on_principal = interest_stages_rate_on(t->on_principal, last),
-                               on_interest = interest_stages_rate_on(t->on_interest, last);
     return sums->lacks_late_penalty_figures ||
-           (sums->total > 0 && judgment_rate_is_estimate(&on_principal, last)) ||
-           (sums->balances[OWED_INTEREST] > 0 && judgment_rate_is_estimate(&on_interest, last)) ||
+           (sums->total > 0 && interest_stages_are_estimate(t->on_principal, last)) ||
+           (sums->balances[OWED_INTEREST] > 0 &&
+            interest_stages_are_estimate(t->on_interest, last)) ||
            (sums->balances[OWED_LATE_PENALTY] > 0 && judgment_rate_is_estimate(&t->late.rate, day));
 }
 

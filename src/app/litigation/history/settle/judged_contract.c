@@ -10,7 +10,7 @@
 #include "base/wiped_buf.h"
 #include "host/json_type_conversions.h"
 
-/* --- the sums' day and the order of payment --------------------------------------------------- */
+/* --- the order of payment --------------------------------------------------------------------- */
 
 /* Without a complaint, the contract's record tells, or else the sub-branch's settings. */
 static enum claim_payment_allocation_rule find_allocation(const struct contract_sources *s)
@@ -21,17 +21,6 @@ static enum claim_payment_allocation_rule find_allocation(const struct contract_
         return claim_allocation_of_words(loan_entry_text(contract, LOAN_ALLOCATION));
     const struct interest_rules rules = suit_settings_interest_rules(s->loan->settings, s->facts);
     return claim_allocation_of_words(json_member_bytes(rules.of_branch, "allocation"));
-}
-
-enum gz_err judged_contract_begin(struct contract_sources *s, struct loan_history *h,
-                                  struct suit_in_history *suit, const struct operative_part *part)
-{
-    s->claim = (struct filed_claim){.lacks_complaint = true};
-    if (!suit->is_entered)
-        TRY(filed_claim_of_sources(s->loan, h, suit->reference, &h->pool, &s->claim));
-    suit->judged.contract = (struct judged_contract){.allocation = find_allocation(s)};
-    if (part != NULL) suit->judged.contract.judged = filed_claim_judged_sums(&s->claim, part);
-    return GZ_OK;
 }
 
 /* --- the calculator's input ------------------------------------------------------------------- */
@@ -201,10 +190,23 @@ void judged_contract_restore(const struct loan_history *h, struct suit_in_histor
 
 /* --- deriving --------------------------------------------------------------------------------- */
 
+enum gz_err judged_contract_begin(struct contract_sources *s, struct loan_history *h,
+                                  struct suit_in_history *suit, const struct operative_part *part)
+{
+    s->claim = (struct filed_claim){.lacks_complaint = true};
+    if (!suit->is_entered)
+        TRY(filed_claim_of_sources(s->loan, h, suit->reference, &h->pool, &s->claim));
+    suit->judged.contract = (struct judged_contract){.allocation = find_allocation(s)};
+    if (s->claim.notes.n > 0)
+        suit->judged.contract.complaint = with_later_terms(s, s->claim.notes, &h->pool);
+    if (part != NULL) suit->judged.contract.judged = filed_claim_judged_sums(&s->claim, part);
+    return GZ_OK;
+}
+
 void judged_contract_apply(const struct judged_contract *contract, struct operative_part *part,
                            struct judgment_debt_terms *terms)
 {
-    terms->allocation = contract->allocation;
+    if (!terms->is_allocation_stated) terms->allocation = contract->allocation;
     terms->contract = contract->claim;
     POOL_EACH(row, part->periods)
         if (contract->claim != NULL && row->source != RATE_IS_NAMED) row->rate.fixed_rate = 0;
@@ -216,10 +218,10 @@ enum gz_err judged_contract_continue(const struct contract_sources *s, struct lo
     struct judged_contract *contract = &suit->judged.contract;
     if (suit->part == NULL) return GZ_OK;
     if (s->claim.notes.n > 0) {
-        struct continuation c = {suit->part, contract->judged,
-                                 with_later_terms(s, s->claim.notes, &h->pool),
+        struct continuation c = {suit->part, contract->judged, contract->complaint,
                                  list_deducted_payments(suit, &h->pool)};
         TRY(start_from_awarded_books(s, h, &c));
+        contract->awards_books = c.complaint.all != contract->complaint.all;
         contract->claim = continued_claim_make(&c, &h->pool);
         judged_contract_apply(contract, suit->part, &suit->judged.terms);
     }

@@ -23,6 +23,9 @@ struct judged_contract {
     enum claim_payment_allocation_rule allocation;
     struct judged_sums                 judged;
     const struct continued_claim      *claim; /* NULL: the part has its own periods */
+    /* The rest is not cached. */
+    struct sued_notes                  complaint;    /* with the loan's later terms */
+    bool                               awards_books; /* The sums are the notes' balances. */
 };
 
 struct confirmed_balance {

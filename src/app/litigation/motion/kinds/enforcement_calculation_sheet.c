@@ -240,28 +240,11 @@ static enum gz_err add_total_rows(struct calculation_sheet           *s,
 
 /* --- building the calculation sheet ----------------------------------------------------------- */
 
-static bool uses_weighted_average_rate(const struct operative_part *part)
-{
-    POOL_EACH(row, part->periods) {
-        const bool is_last = interest_period_next_day(part->periods, row) == 0;
-        const bool has_neighbour = row > part->periods.all && row[-1].base_kind == row->base_kind &&
-                                   row[-1].from == row->from;
-        if (has_neighbour ||
-            (is_last && row->base != INTEREST_BASE_UNPAID &&
-             row->base != awarded_principal_or_interest(row->base_kind, part->sums)))
-            return true;
-    }
-    return false;
-}
-
 static enum gz_err write_sheet_footer(const struct motion_builder *d, struct buf *out)
 {
     TRY(enforcement_rates_describe(&d->debt, out));
     TRY(buf_add_str(out, "。\n"));
     TRY(enforcement_rates_list_notes(&d->debt, out));
-    if (d->debt.suit->judged.terms.contract == NULL &&
-        uses_weighted_average_rate(d->debt.operative_part))
-        TRY(buf_add_str(out, "算式中的利率是各笔利率按其基数的加权平均。\n"));
     if (d->debt.calculated.stop != NULL)
         TRY(buf_add_str(out, "本表为暂计，暂计日以后的利息未计入，回款已扣除，以法院核定为准。\n"));
     POOL_EACH(m, d->debt.received) {

@@ -72,6 +72,31 @@ static const char *const orders_of_payment[] = {
     [ALLOCATION_PRINCIPAL_FIRST_90] =
         "付款按合同约定，逾期超过90天的依次抵充费用、本金、利息，最后抵充加倍部分"};
 
+static enum gz_err describe_order_of_payment(const struct operative_part      *part,
+                                             const struct judgment_debt_terms *t, struct buf *out)
+{
+    if (!t->is_allocation_stated) TRY(buf_add_str(out, orders_of_payment[t->allocation]));
+    else
+        TRY(buf_add_all(out, "付款按文书依次抵充", payment_order_labels[part->payment_order],
+                        "，最后抵充加倍部分"));
+    if (part->late_rate[0] != 0) TRY(buf_add_str(out, "；逾期利息随利息抵充"));
+    /* LAW 民法典#560 */
+    if (t->contract != NULL)
+        return t->contract->notes.n < 2
+                   ? GZ_OK
+                   : buf_add_str(out, "；未指定借据的，各借据的到期本息按罚息利率从高到低逐笔抵充");
+    POOL_EACH(stage, t->on_principal)
+        if (stage->base >= 0 && stage->base < t->awarded[OWED_PRINCIPAL])
+            return buf_add_str(out, "；分别计息的各笔本息按利率从高到低逐笔抵充，不计息的本金在后");
+    return GZ_OK;
+}
+
+static bool has_damages(const struct judged_debt_inputs *judged)
+{
+    return judged->terms.awarded[OWED_DAMAGES] > 0 ||
+           (judged->balance != NULL && judged->balance->restart.balances[OWED_DAMAGES] > 0);
+}
+
 /* LAW 法释〔2014〕8号#1 */
 enum gz_err enforcement_rates_describe(const struct judgment_debt_summary *d, struct buf *out)
 {
@@ -82,17 +107,16 @@ enum gz_err enforcement_rates_describe(const struct judgment_debt_summary *d, st
     if (part->late_rate[0] != 0)
         TRY(buf_add_all(out, out->n == start ? "" : "；", "逾期利息按", part->late_rate, "计算"));
     if (part->is_stand_in ? judged->balance->restart.has_delay : judged->terms.has_delay)
-        TRY(buf_add_all(out, out->n == start ? "" : "；",
-                        "加倍部分债务利息以逾期未付的本金和实现债权的费用为基数，"
+        TRY(buf_add_all(out, out->n == start ? "" : "；", "加倍部分债务利息以逾期未付的本金",
+                        has_damages(judged) ? "、违约金" : "",
+                        "和实现债权的费用为基数，"
                         "自履行期限届满的次日起按日万分之一点七五计算"));
     if (judged->balance != NULL)
         TRY(describe_balance(judged, out->n == start ? "" : "；", out));
     if (out->n > start && d->interest_stopped_on.year != 0)
         TRY(describe_bankruptcy_interest_stop(d, out));
-    TRY(buf_add_all(out, out->n == start ? "" : "；", orders_of_payment[judged->terms.allocation]));
-    /* LAW 民法典#560 */
-    if (judged->terms.contract == NULL || judged->terms.contract->notes.n < 2) return GZ_OK;
-    return buf_add_str(out, "；未指定借据的，各借据的到期本息按罚息利率从高到低逐笔抵充");
+    TRY(buf_add_str(out, out->n == start ? "" : "；"));
+    return describe_order_of_payment(part, &judged->terms, out);
 }
 
 /* --- the notes -------------------------------------------------------------------------------- */
