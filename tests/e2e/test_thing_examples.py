@@ -1,18 +1,21 @@
 #!/usr/bin/env python3
 """Worked examples of a thing's life: a sale in two payments, a term beyond the law's, a waiting
-freeze, and a freeze from before the suit. All people are invented."""
+freeze, a freeze from before the suit, and the car of a guarantor who is struck out. All people are
+invented."""
 from datetime import date
 
 from support.bank.monthly_bank import CASES
 from support.bank.reconciling_bank import ReconcilingBank, case
 from support.consortium import Checks, Consortium
 from support.court.judgment_files import prefilled_values
+from support.suits import motions
+from support.suits.settlements import pdf_text
 from support.year.simulation import set_simulated_date
 
 from old_loans import scan
 
 check = Checks()
-TODAY, HOUSE = date(2027, 1, 11), "望江路8号房产"
+TODAY, HOUSE, GUARANTOR = date(2027, 1, 11), "望江路8号房产", "连知远"
 
 
 class Desk:
@@ -156,6 +159,35 @@ def check_debt_of_case(desk):
           ["多于欠款" in one for one in said] == [False, True], said)
 
 
+def check_struck_out_owner(desk):
+    def draft():
+        motion = motions.draft(desk.officer, desk.suit, "enforcement")
+        paper = desk.officer.must_send(f"{motions.motion_api_path(motion)}/papers/1")
+        return motion, "".join(pdf_text(paper).split())
+
+    desk.freeze("轿车", on="2026-02-02", kind="动产", owner=GUARANTOR)
+    desk.receive("2026-10-10", "38000")
+    motion, text = draft()
+    check("a guarantor's car is a lead", f"{GUARANTOR}：轿车（已查封" in text, text)
+    check("an old case's application says how a year's interest is counted",
+          "此后以未还本金为基数，按年利率9.00%" in text and "一年按360日计" in text, text)
+    desk.officer.must_send(f"suits/{desk.suit}/events", {
+        "act": "waive", "form": "unsued", "party": GUARANTOR, "why": "台账串行",
+        "mistake": "mistake", "source": "合同原件"})
+    status, said = desk.officer.send(motions.motion_api_path(motion),
+                                     {"act": "submit", "version": motion["version"]})
+    check("striking him out outdates the draft", status == 409, said)
+    motions.act(desk.officer, motion, "drop", reason="重新起草")
+    motion, text = draft()
+    told = "".join(motion["notices"])
+    check("he and his car are left out, and the reviewer reads why",
+          GUARANTOR not in text and "轿车" not in text and "未列入“轿车”" in told
+          and f"{GUARANTOR}已标为录入有误（经办人的理由：台账串行）" in told, (text, told))
+    exported = desk.officer.must_send(f"memos?cases={desk.suit}")["cases"][desk.suit]
+    check("the export no longer calls him a guarantor",
+          "轿车" in str(exported) and f"'保证人': '{GUARANTOR}'" not in str(exported), exported)
+
+
 def main():
     set_simulated_date(TODAY)
     with Consortium() as chain:
@@ -164,9 +196,11 @@ def main():
             case(1, "2026-03-31", "400000", "0") | {"此后的加倍利息": "照计"},
             *(case(n, "2026-03-31") for n in (2, 3, 4, 5)),
             case(5, "2026-03-31", 合同编号="AJ-5B"),
-            case(6, "2026-03-31", "400000", "0") | {"此后的加倍利息": "照计"}])
+            case(6, "2026-03-31", "400000", "0") | {"此后的加倍利息": "照计"},
+            case(7, "2026-03-31", 保证人=GUARANTOR, 保证方式="连带", 年利率="9", 申请执行日="")])
         for n, example in enumerate((check_sale, check_correction, check_overlong, check_waiting,
-                                     check_debt_of_case, check_value_in_kind), 1):
+                                     check_debt_of_case, check_value_in_kind,
+                                     check_struck_out_owner), 1):
             example(Desk(bank, f"AJ-{n}"))
     check.finish()
 

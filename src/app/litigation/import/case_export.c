@@ -92,6 +92,7 @@ static enum gz_err add_list_cells(struct stored_case *s, json_t *cells)
     POOL_EACH(p, s->parties) {
         const char *const *of = p->party.of;
         if (!p->is_sued || !p->party.is_guarantor ||
+            loan_history_party_by_key(s->history, p->party.key)->is_mistaken ||
             !fits_into_list(of[PARTY_NAME], COL_GUARANTORS))
             continue;
         TRY(add_item_to_list(s, &lists, COL_GUARANTORS, of[PARTY_NAME]));

@@ -1,6 +1,7 @@
 #include "app/litigation/judged/enforcement_requests.h"
 
-#include "app/interest_period_words.h"
+#include <string.h>
+
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/debt/stopped_debt.h"
 #include "base/chinese_date.h"
@@ -21,38 +22,37 @@ enum gz_err append_prefixed_date(const char *prefix, int32_t day, const char *su
     return buf_addf(out, "%s%s%s", prefix, date_in_chinese(d).text, suffix);
 }
 
-enum continuing_interest_rate_kind enforcement_requests_rate_kind(const struct operative_part *part)
+static enum gz_err append_base_and_rate(const struct outstanding_run *run, int32_t day,
+                                        struct buf *out)
 {
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    struct undated_interest             undated;
-    if (part->periods.n == 0) return CONTINUING_NONE;
-    if (interest_period_words_are_undated(part, &pool, &undated)) return CONTINUING_AT_NAMED_RATE;
-    if (!interest_periods_to_undated(part->periods, part->sums, part->counted_until, &pool,
-                                     &undated))
-        return CONTINUING_UNSTATED;
-    const enum continuing_interest_rate_kind rule = interest_periods_rule(undated.rates);
-    return rule == CONTINUING_AT_NAMED_RATE ? CONTINUING_UNSTATED : rule;
+    static const char *const unpaid[] = {"未还本金", "欠付的期内利息"};
+    static const char *const awarded[] = {"本金", "期内利息"};
+    char                     rate[RATE_TEXT_SIZE];
+    const bool               is_whole = run->base == INTEREST_BASE_UNPAID;
+    TRY(buf_add_all(out, "以", (is_whole || day != 0 ? unpaid : awarded)[run->base_kind]));
+    if (!is_whole) TRY(append_prefixed_yuan(day != 0 ? "中的" : "中", run->base, out));
+    TRY(buf_add_all(out, is_whole || day != 0 ? "" : "的未还部分", "为基数，按", run->rate_text));
+    if (run->filled_rate == 0) return GZ_OK;
+    return buf_add_all(out, "（年利率", rate_format_as_percent(run->filled_rate, rate), "%）");
 }
 
-enum gz_err describe_awarded_rates(const struct operative_part *part, int64_t unpaid_interest,
-                                   int32_t day, struct buf *out)
+enum gz_err describe_interest_runs(struct outstanding_runs runs, int32_t day, struct buf *out)
 {
-    static const char *const            bases[] = {"未还本金", "欠付的期内利息"};
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    struct undated_interest             undated;
-    const size_t                        start = out->n;
-    if (!interest_period_words_are_undated(part, &pool, &undated))
-        return interest_period_words_add_all(part, day, out);
-    POOL_EACH(a, undated.rates) {
-        if (a->base_kind == ACCRUES_ON_INTEREST && unpaid_interest == 0) continue;
-        TRY(buf_add_all(out, out->n == start ? "以" : "，并以", bases[a->base_kind]));
-        if (a->base != INTEREST_BASE_UNPAID) {
-            TRY(append_prefixed_yuan("（文书所定的", a->base, out));
-            TRY(buf_add_str(out, "部分）"));
+    int32_t first = 0, last = 0;
+    POOL_EACH(run, runs) {
+        const int32_t own_first = run->first > day ? run->first : 0;
+        if (run > runs.all && own_first == first && run->last == last)
+            TRY(buf_add_str(out, "，并"));
+        else {
+            first = own_first;
+            last = run->last;
+            TRY(buf_add_str(out, run > runs.all ? "计算；" : ""));
+            if (first != 0) TRY(append_prefixed_date("自", first, last == 0 ? "起，" : "起", out));
+            if (last != 0) TRY(append_prefixed_date("至", last, "止，", out));
         }
-        TRY(buf_add_all(out, "为基数，按", a->rate_text));
+        TRY(append_base_and_rate(run, day, out));
     }
-    return pool_check_for_failed_allocation(&pool);
+    return GZ_OK;
 }
 
 enum gz_err describe_interest_of_contract(const struct continued_claim *claim, struct buf *out)
@@ -79,13 +79,13 @@ static int32_t day_of_sums(const struct judgment_debt_summary *d)
     return days_since_1970_or_zero(stopped_debt_day(&d->calculated, d->day));
 }
 
-/* Appends the names of the principal debtors. A guarantor who is sued alone is ordered to pay like
- * a principal debtor. */
+/* Appends the names of the principal debtors who are respondents. A guarantor who is sued alone is
+ * ordered to pay like a principal debtor. */
 static enum gz_err append_debtor_names(const struct judgment_debt_summary *d, struct buf *out)
 {
-    POOL_EACH(one, d->liable)
-        if (one->judged.liability == LIABLE_DEBTOR)
-            TRY(buf_add_all(out, out->n == 0 ? "" : "、", one->name));
+    POOL_EACH(one, d->left->debtors)
+        if (one->is_respondent && one->named->judged.liability == LIABLE_DEBTOR)
+            TRY(buf_add_all(out, out->n == 0 ? "" : "、", one->named->name));
     return GZ_OK;
 }
 
@@ -106,18 +106,6 @@ enum gz_err describe_bankruptcy_interest_stop(const struct judgment_debt_summary
                                 "起停止计算）", out);
 }
 
-static bool is_interest_running(const struct judgment_debt_summary *d)
-{
-    const struct confirmed_balance *b = d->suit->judged.balance;
-    if (b != NULL && b->restart.interest != RESTART_AS_JUDGED)
-        return b->restart.interest == RESTART_AT_NAMED_RATE && d->owed.principal > 0;
-    POOL_EACH(a, d->operative_part->periods)
-        if (d->calculated.sums
-                .balances[a->base_kind == ACCRUES_ON_INTEREST ? OWED_INTEREST : OWED_PRINCIPAL] > 0)
-            return true;
-    return false;
-}
-
 static bool uses_loan_prime_rate(const struct operative_part *part)
 {
     POOL_EACH(row, part->periods)
@@ -134,12 +122,26 @@ static const char *words_of_interest_request(const struct judgment_debt_summary 
     return is_refused ? "支付利息（含罚息）" : "支付利息（含罚息、复利）";
 }
 
+static enum gz_err append_later_interest(const struct judgment_debt_summary *d, int32_t day,
+                                         struct buf *out)
+{
+    const struct outstanding_runs   runs = d->left->runs;
+    const struct confirmed_balance *balance = d->suit->judged.balance;
+    TRY(d->left->contract != NULL ? describe_interest_of_contract(d->left->contract, out)
+                                  : describe_interest_runs(runs, day, out));
+    if (runs.n > 0 && runs.all[runs.n - 1].last != 0) return buf_add_str(out, "计算");
+    TRY(buf_add_str(out, "计算至"));
+    if (balance != NULL && balance->restart.interest == RESTART_AT_NAMED_RATE)
+        return buf_add_str(out, interest_end_labels[UNTIL_PAID]);
+    return describe_interest_end_date(d->operative_part, out);
+}
+
 static enum gz_err write_interest_request(const struct judgment_debt_summary *d, struct buf *out)
 {
     const int64_t sum = d->owed.interest;
     const int32_t counted = d->suit->judged.terms.counted_until;
     const int32_t until = counted < day_of_sums(d) ? day_of_sums(d) - 1 : counted;
-    const bool    runs = is_interest_running(d);
+    const bool    runs = d->left->contract != NULL || d->left->runs.n > 0;
     const bool    is_stopped = d->interest_stopped_on.year != 0;
     const bool    has_ended =
         d->calculated.interest_until != 0 && d->calculated.interest_until < day_of_sums(d);
@@ -156,21 +158,7 @@ static enum gz_err write_interest_request(const struct judgment_debt_summary *d,
     if (sum > 0)
         TRY(append_prefixed_date(is_estimate ? "（估算，暂计至" : "（暂计至", until, "），此后",
                                  out));
-    if (d->suit->judged.balance != NULL)
-        return confirmed_balance_describe_interest(d->suit->judged.balance, out);
-    const enum continuing_interest_rate_kind kind =
-        enforcement_requests_rate_kind(d->operative_part);
-    const struct continued_claim *contract = d->suit->judged.terms.contract;
-    if (contract != NULL && !contract->is_rate_fixed)
-        TRY(describe_interest_of_contract(contract, out));
-    else if (kind == CONTINUING_AT_NAMED_RATE || kind == CONTINUING_UNSTATED)
-        TRY(describe_awarded_rates(d->operative_part, d->calculated.sums.balances[OWED_INTEREST],
-                                   until + 1, out));
-    else if (kind == CONTINUING_AT_PENALTY_RATE)
-        TRY(buf_add_str(out, "以未还本金为基数，按合同约定的罚息利率"));
-    else TRY(buf_add_str(out, sum > 0 ? "的罚息、复利按合同约定" : "按合同约定"));
-    TRY(buf_add_str(out, "计算至"));
-    return describe_interest_end_date(d->operative_part, out);
+    return append_later_interest(d, until + 1, out);
 }
 
 static enum gz_err write_damages_request(const struct judgment_debt_summary *d, struct buf *out)
@@ -185,18 +173,21 @@ static enum gz_err write_damages_request(const struct judgment_debt_summary *d, 
 static enum gz_err write_late_penalty_request(const struct judgment_debt_summary *d,
                                               struct buf                         *out)
 {
-    const char *rate = d->operative_part->late_rate;
-    if (d->calculated.sums.balances[OWED_LATE_PENALTY] == 0) return GZ_OK;
+    const int64_t sum = d->calculated.sums.balances[OWED_LATE_PENALTY];
+    const bool    is_on_all = d->operative_part->late_from != 0;
+    const bool    runs = d->left->bears_late_interest;
+    const int32_t until = is_on_all ? day_of_sums(d) - 1 : day_of_sums(d);
+    if (sum == 0 && (!runs || d->interest_stopped_on.year != 0)) return GZ_OK;
     TRY(append_debtor_names(d, out));
-    TRY(append_prefixed_yuan("支付调解书约定的逾期违约金（含逾期利息）",
-                             d->calculated.sums.balances[OWED_LATE_PENALTY], out));
-    if (rate[0] == 0 || d->owed.principal == 0) return GZ_OK;
+    if (sum > 0) TRY(append_prefixed_yuan("支付调解书约定的逾期违约金（含逾期利息）", sum, out));
+    if (!runs) return GZ_OK;
     if (d->interest_stopped_on.year != 0) return describe_bankruptcy_interest_stop(d, out);
-    const bool is_on_all = d->operative_part->late_from != 0;
-    TRY(append_prefixed_date("（暂计至", is_on_all ? day_of_sums(d) - 1 : day_of_sums(d),
-                             "），此后以", out));
-    return buf_add_all(out, is_on_all ? "未还" : "逾期", "本金为基数，按", rate,
-                       "计算至实际清偿之日");
+    const int32_t first =
+        d->operative_part->late_from > until ? d->operative_part->late_from : until + 1;
+    TRY(sum > 0 ? append_prefixed_date("（暂计至", until, "），此后", out)
+                : append_prefixed_date("支付调解书约定的自", first, "起的逾期利息，", out));
+    return buf_add_all(out, "以", is_on_all ? "未还" : "逾期", "本金为基数，按",
+                       d->operative_part->late_rate, "计算至实际清偿之日");
 }
 
 static enum gz_err write_costs_request(const struct judgment_debt_summary *d, struct buf *out)
@@ -234,15 +225,19 @@ static enum gz_err write_outlays_request(const struct judgment_debt_summary *d, 
 static enum gz_err write_delay_interest_request(const struct judgment_debt_summary *d,
                                                 struct buf                         *out)
 {
-    if (d->owed.delay_interest == 0) return GZ_OK;
-    TRY(append_debtor_names(d, out));
-    TRY(append_prefixed_yuan("支付迟延履行期间的加倍部分债务利息", d->owed.delay_interest, out));
-    if (d->owed.principal == 0 ||
-        (d->suit->judged.balance != NULL && !d->suit->judged.balance->restart.has_delay))
+    const int64_t sum = d->owed.delay_interest;
+    const bool    runs = d->left->bears_delay_interest;
+    const int32_t until = day_of_sums(d);
+    if (sum == 0 &&
+        (!runs || d->interest_stopped_on.year != 0 || until < d->calculated.sums.pay_by))
         return GZ_OK;
+    TRY(append_debtor_names(d, out));
+    if (sum > 0) TRY(append_prefixed_yuan("支付迟延履行期间的加倍部分债务利息", sum, out));
+    if (!runs) return GZ_OK;
     if (d->interest_stopped_on.year != 0) return describe_bankruptcy_interest_stop(d, out);
-    return append_prefixed_date("（暂计至", day_of_sums(d),
-                                "），此后按日万分之一点七五计算至履行完毕之日", out);
+    TRY(sum > 0 ? append_prefixed_date("（暂计至", until, "），此后", out)
+                : append_prefixed_date("支付自", until + 1, "起的加倍部分债务利息，", out));
+    return buf_add_str(out, "按日万分之一点七五计算至履行完毕之日");
 }
 
 static enum gz_err write_instalments_due_sentence(const struct judgment_debt_summary *d,
@@ -268,31 +263,89 @@ static enum gz_err append_limit(const struct judgment_debt_summary *d,
     return buf_add_str(out, is_principal ? "及相应的利息、费用范围内" : "内");
 }
 
-static enum gz_err write_guarantor_requests(const struct judgment_debt_summary *d, struct buf *out)
+/* Appends what is left of a limit, and a surety's sum if the sums above do not give it. */
+static enum gz_err append_own_debt(const struct judgment_debt_summary *d,
+                                   const struct judgment_debtor *one, struct buf *out)
 {
-    POOL_EACH(one, d->liable) {
-        const struct liable_party *as = &one->judged;
-        const bool is_general = as->liability == LIABLE_GENERAL && !one->is_mode_unknown;
-        const bool is_surety = is_general || as->liability == LIABLE_JOINT;
-        if (!is_surety && !one->is_mode_unknown && as->limit == 0) continue;
-        if (party_has_paid_liability_cap(one) || one->ceased_on.year != 0) continue;
+    const struct liable_party *as = &one->judged;
+    const int64_t              principal = one->sums.balances[OWED_PRINCIPAL];
+    const char                *lead =
+        d->operative_part->is_limit_shared ? "，扣除已经支付的，" : "，扣除其已经支付的，";
+    if (one->has_used_part_of_cap) {
+        TRY(buf_add_str(out, lead));
+        TRY(append_prefixed_yuan("尚余", one->limit_left, out));
+    }
+    if (as->is_principal_limit && principal < as->limit && principal < d->owed.principal) {
+        TRY(buf_add_str(out, lead));
+        TRY(append_prefixed_yuan("本金尚余", principal, out));
+    }
+    /* LAW 企业破产法#46 */
+    if (date_is_known(one->bankrupt_on) &&
+        (!date_is_known(d->interest_stopped_on) ||
+         date_is_before(one->bankrupt_on, d->interest_stopped_on)))
+        TRY(append_prefixed_date("（其已破产，自", days_since_1970_or_zero(one->bankrupt_on),
+                                 "起对其停止计息）", out));
+    const int64_t fee =
+        d->operative_part->is_fee_on_debtors_only ? d->calculated.sums.balances[OWED_COURT_FEE] : 0;
+    const int64_t own = one->sums.overdue;
+    if (as->is_principal_limit || own == 0 || own >= d->owed.overdue - fee ||
+        (as->limit > 0 && own >= one->limit_left))
+        return GZ_OK;
+    return append_prefixed_yuan("，其应付部分暂计为", own, out);
+}
+
+static enum gz_err append_securities_of(const struct judgment_debt_summary *d,
+                                        const struct outstanding_debtor *debtor, struct buf *out)
+{
+    const size_t start = out->n;
+    POOL_EACH(s, d->left->securities)
+        if (outstanding_security_is_left(s) && outstanding_security_is_from(s, debtor))
+            TRY(buf_add_all(out, out->n == start ? "仅以" : "、", s->name));
+    return buf_add_all(out, out->n == start ? "仅以其提供的担保物" : "",
+                       "折价或者拍卖、变卖所得的价款承担责任");
+}
+
+static enum gz_err append_personal_liability(const struct judgment_debt_summary *d,
+                                             const struct judgment_debtor *one, struct buf *out)
+{
+    const bool is_general = one->judged.liability == LIABLE_GENERAL && !one->is_mode_unknown;
+    if (one->is_behind_collateral)
+        TRY(buf_add_all(out, "中以借款人提供的担保物清偿后仍不足的部分", is_general ? "，" : ""));
+    if (is_general) TRY(buf_add_str(out, "就债务人的财产依法强制执行仍不能履行的部分"));
+    if (one->judged.limit > 0) TRY(append_limit(d, one, out));
+    TRY(buf_add_str(out, is_general                              ? "承担保证责任"
+                         : one->judged.liability == LIABLE_JOINT ? "承担连带清偿责任"
+                                                                 : "承担文书确定的责任"));
+    return append_own_debt(d, one, out);
+}
+
+/* A guarantor who has paid up his limit may still answer with his securities, outside it. */
+static enum gz_err append_liability_of_owner(const struct judgment_debt_summary *d,
+                                             const struct outstanding_debtor    *debtor,
+                                             struct buf                         *out)
+{
+    const struct judgment_debtor *one = debtor->named;
+    if (one->judged.liability != LIABLE_COLLATERAL) return append_securities_of(d, debtor, out);
+    if (one->judged.limit > 0) TRY(append_limit(d, one, out));
+    TRY(buf_add_str(out, one->judged.limit > 0 ? "，" : ""));
+    TRY(append_securities_of(d, debtor, out));
+    return append_own_debt(d, one, out);
+}
+
+static enum gz_err write_surety_requests(const struct judgment_debt_summary *d, struct buf *out)
+{
+    POOL_EACH(debtor, d->left->debtors) {
+        if (!debtor->is_respondent) continue;
+        const struct judgment_debtor *one = debtor->named;
+        const enum liability          liability = one->judged.liability;
+        if ((liability == LIABLE_DEBTOR || liability == LIABLE_UNNAMED) && one->judged.limit == 0)
+            continue;
         TRY(buf_add_all(out, out->n == 0 ? "" : "；", one->name, "对上述债务"));
-        if (as->liability != LIABLE_DEBTOR && d->operative_part->is_fee_on_debtors_only &&
+        if (liability != LIABLE_DEBTOR && d->operative_part->is_fee_on_debtors_only &&
             d->calculated.sums.balances[OWED_COURT_FEE] > 0)
             TRY(buf_add_str(out, "（诉讼费除外）"));
-        if (one->is_behind_collateral)
-            TRY(buf_add_all(out, "中以借款人提供的担保物清偿后仍不足的部分",
-                            is_general ? "，" : ""));
-        if (is_general) TRY(buf_add_str(out, "就债务人的财产依法强制执行仍不能履行的部分"));
-        if (as->limit > 0) TRY(append_limit(d, one, out));
-        TRY(buf_add_str(out, is_general  ? "承担保证责任"
-                             : is_surety ? "承担连带清偿责任"
-                                         : "承担文书确定的责任"));
-        if (one->has_used_part_of_cap)
-            TRY(append_prefixed_yuan(d->operative_part->is_limit_shared
-                                         ? "，扣除已经支付的，尚余"
-                                         : "，扣除其已经支付的，尚余",
-                                     one->limit_left, out));
+        TRY(debtor->standing == DEBTOR_OWES ? append_personal_liability(d, one, out)
+                                            : append_liability_of_owner(d, debtor, out));
     }
     return GZ_OK;
 }
@@ -314,6 +367,28 @@ static bool repeats_verdicts(const struct judgment_debt_summary *d, struct bytes
     return false;
 }
 
+static bool contains(struct bytes text, const char *words)
+{
+    return memmem(text.p, text.n, words, strlen(words)) != NULL;
+}
+
+/* A sentence on priority is about the items that it names. If it names none, it is about all,
+ * unless they have their own verdicts. */
+static bool concerns_only_spent_securities(const struct judgment_debt_summary *d,
+                                           struct bytes                        sentence)
+{
+    size_t named_n = 0, named_left_n = 0, left_n = 0;
+    if (!contains(sentence, "优先受偿")) return false;
+    POOL_EACH(s, d->left->securities) {
+        if (s->item == 0) continue;
+        named_n += contains(sentence, s->name);
+        named_left_n += contains(sentence, s->name) && outstanding_security_is_left(s);
+        left_n += outstanding_security_is_left(s);
+    }
+    if (named_n > 0) return named_left_n == 0;
+    return d->operative_part->priorities.n == 0 && d->claim.collateral.n > 0 && left_n == 0;
+}
+
 static enum gz_err write_other_relief_request(const struct judgment_debt_summary *d,
                                               struct buf                         *out)
 {
@@ -322,7 +397,9 @@ static enum gz_err write_other_relief_request(const struct judgment_debt_summary
         const struct bytes sentence = {(const uint8_t *)rest,
                                        end == NULL ? strlen(rest) : (size_t)(end - rest)};
         rest = end == NULL ? "" : end + strlen("；");
-        if (sentence.n == 0 || repeats_verdicts(d, sentence)) continue;
+        if (sentence.n == 0 || repeats_verdicts(d, sentence) ||
+            concerns_only_spent_securities(d, sentence))
+            continue;
         TRY(buf_add_str(out, out->n == 0 ? "" : "；"));
         TRY(buf_add(out, sentence));
     }
@@ -336,54 +413,62 @@ static bool other_orders_speak_of_priority(const struct judgment_debt_summary *d
            strstr((const char *)other.p, "优先受偿") != NULL;
 }
 
-static bool has_owner(const struct judgment_debt_summary *d, size_t index, enum liability least,
-                      enum liability most)
+/* The share of a co-owner who owes nothing is beyond the bank's reach. */
+static enum gz_err append_security(const struct outstanding_security *s, struct buf *out)
 {
-    POOL_EACH(one, d->liable)
-        if (one->judged.liability >= least && one->judged.liability <= most &&
-            judgment_debt_summary_is_owner(d, one, index))
-            return true;
-    return false;
-}
-
-/* The share of a co-owner whom the court has freed is beyond the bank's reach. */
-static enum gz_err append_collateral(const struct judgment_debt_summary *d, size_t index,
-                                     struct buf *out)
-{
-    const char *lead = "中";
-    TRY(buf_add_str(out, d->claim.collateral.all[index]));
-    if (!has_owner(d, index, LIABLE_NONE, LIABLE_NONE) ||
-        !has_owner(d, index, LIABLE_COLLATERAL, LIABLE_DEBTOR))
-        return GZ_OK;
-    POOL_EACH(one, d->liable) {
-        if (one->judged.liability == LIABLE_NONE || !judgment_debt_summary_is_owner(d, one, index))
-            continue;
-        TRY(buf_add_all(out, lead, one->name));
-        lead = "和";
-    }
-    return buf_add_str(out, "享有的份额");
+    const size_t start = out->n + strlen(s->name);
+    bool         is_whole = true;
+    TRY(buf_add_str(out, s->name));
+    POOL_EACH(giver, s->givers) is_whole &= outstanding_debtor_owes(*giver);
+    POOL_EACH(giver, s->givers)
+        if (!is_whole && outstanding_debtor_owes(*giver))
+            TRY(buf_add_all(out, out->n == start ? "中" : "和", (*giver)->named->name));
+    return buf_add_all(out, out->n > start ? "享有的份额" : "",
+                       s->standing == SECURITY_IS_PROCEEDS ? "（已处置，就尚未发放的价款）" : "");
 }
 
 static enum gz_err append_granted_collateral(const struct judgment_debt_summary *d,
                                              const char *lead, struct buf *out)
 {
-    for (size_t i = 0; i < d->claim.collateral.n; i++) {
-        if (!operative_part_grants_priority(d->operative_part, (int)i + 1)) continue;
+    POOL_EACH(s, d->left->securities) {
+        if (!outstanding_security_is_left(s) ||
+            !operative_part_grants_priority(d->operative_part, s->item))
+            continue;
         TRY(buf_add_str(out, lead));
-        TRY(append_collateral(d, i, out));
+        TRY(append_security(s, out));
         lead = "、";
     }
     return GZ_OK;
 }
 
+/* *out has the paper's words on priority. Those that name no item are about all. */
+static enum gz_err append_fate_of_named_items(const struct judgment_debt_summary *d,
+                                              struct buf                         *out)
+{
+    const size_t words_n = out->n;
+    bool         names_any = false;
+    POOL_EACH(s, d->left->securities) names_any |= contains(buf_bytes(out), s->name);
+    POOL_EACH(s, d->left->securities) {
+        if (s->item == 0 || s->standing == SECURITY_STANDS ||
+            (names_any && !contains(bytes_slice(buf_bytes(out), 0, words_n), s->name)))
+            continue;
+        if (!outstanding_security_is_left(s))
+            TRY(buf_add_all(out, "；", s->name, "不在本项请求之内"));
+        else if (!operative_part_grants_priority(d->operative_part, s->item))
+            TRY(buf_add_all(out, "；", s->name, "已处置，仅就尚未发放的价款受偿"));
+    }
+    return GZ_OK;
+}
+
 /* Priority is requested once. If the paper's own words in `other` ask for it, the items are added
- * to them. */
+ * to them, and so is what has become of any. */
 static enum gz_err write_other_relief_with_items(const struct judgment_debt_summary *d,
                                                  struct buf                         *out)
 {
     TRY(write_other_relief_request(d, out));
     if (!other_orders_speak_of_priority(d)) return GZ_OK;
-    return append_granted_collateral(d, "；准予受偿的担保物为", out);
+    TRY(append_granted_collateral(d, "；准予受偿的担保物为", out));
+    return append_fate_of_named_items(d, out);
 }
 
 static enum gz_err write_priority_request(const struct judgment_debt_summary *d, struct buf *out)
@@ -433,12 +518,12 @@ static enum gz_err write_request_sentences(const struct judgment_debt_summary *d
 enum gz_err enforcement_requests_write_sentences(struct judgment_debt_summary *d)
 {
     static const order_writer sentences[] = {
-        write_principal_request,  write_interest_request,
-        write_damages_request,    write_late_penalty_request,
-        write_costs_request,      write_delay_interest_request,
-        write_outlays_request,    write_instalments_due_sentence,
-        write_guarantor_requests, write_other_relief_with_items,
-        write_priority_request,   NULL};
+        write_principal_request, write_interest_request,
+        write_damages_request,   write_late_penalty_request,
+        write_costs_request,     write_delay_interest_request,
+        write_outlays_request,   write_instalments_due_sentence,
+        write_surety_requests,   write_other_relief_with_items,
+        write_priority_request,  NULL};
     return write_request_sentences(d, sentences, &d->orders);
 }
 
@@ -446,7 +531,7 @@ enum gz_err enforcement_requests_for_overdue_instalments(const struct judgment_d
                                                          json_t                            **out)
 {
     static const order_writer sentences[] = {
-        write_overdue_instalments_request, write_outlays_request,  write_guarantor_requests,
+        write_overdue_instalments_request, write_outlays_request,  write_surety_requests,
         write_other_relief_with_items,     write_priority_request, NULL};
     return write_request_sentences(d, sentences, out);
 }

@@ -1,7 +1,7 @@
-/* Writes the requests in an application for enforcement of a judgment. They ask for what the court
- * ordered, less what was paid. */
+/* Writes the requests in an application for enforcement of a judgment. They put into words what is
+ * left of its orders (outstanding_orders.h). */
 #pragma once
-#include "app/litigation/judged/judgment_debt_summary.h"
+#include "app/litigation/judged/outstanding_orders.h"
 
 /* Writes the requests for enforcing the debt, as sentences, into d->orders. All other fields of `d`
  * must be set. */
@@ -18,17 +18,12 @@ struct labelled_awarded_sums {
     } all[5];
     int64_t total;
 } label_awarded_sums(struct awarded_sums sums);
-/* Returns the kind of the part's rates. CONTINUING_UNSTATED: only its periods can describe them. */
-enum continuing_interest_rate_kind enforcement_requests_rate_kind(
-    const struct operative_part *part);
 /* Appends what a part orders that leaves the later interest to the contract. */
 enum gz_err describe_interest_of_contract(const struct continued_claim *claim, struct buf *out);
-/* Appends each rate of the operative part with the amount to which it applies. An example is
- * "以未还本金为基数，按年利率4.35%" (4.35% a year on the unpaid principal). A rate on unpaid
- * interest may be omitted if `unpaid_interest` is 0, and a period that has ended before `day` is.
- */
-enum gz_err describe_awarded_rates(const struct operative_part *part, int64_t unpaid_interest,
-                                   int32_t day, struct buf *out);
+/* Appends the days, bases and rates, such as "以未还本金为基数，按年利率4.35%". A run that has
+ * begun by `day` names no first day. A base in figures is what is unpaid on that day, or if `day`
+ * is 0, the one that the paper names. */
+enum gz_err describe_interest_runs(struct outstanding_runs runs, int32_t day, struct buf *out);
 enum gz_err describe_interest_end_date(const struct operative_part *part, struct buf *out);
 /* Appends, in brackets, that the borrower's bankruptcy has stopped interest. */
 enum gz_err describe_bankruptcy_interest_stop(const struct judgment_debt_summary *d,

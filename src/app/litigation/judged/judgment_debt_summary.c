@@ -7,11 +7,14 @@
 #include "app/litigation/history/course/unknown_days.h"
 #include "app/litigation/history/debt/filed_claim.h"
 #include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/state/case_property.h"
 #include "app/litigation/history/views/suit_papers.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "app/litigation/judged/court_settlement_from_plan.h"
 #include "app/litigation/judged/open_priorities.h"
+#include "app/litigation/judged/outstanding_orders.h"
 #include "app/litigation/judged/refused_money.h"
 #include "app/litigation/judged/uncompared_award.h"
 #include "base/wiped_buf.h"
@@ -44,8 +47,8 @@ bool court_reduced_party_liability(const struct filed_claim  *claim,
     return !is_whole || (awarded->limit > 0 && (limit <= 0 || awarded->limit < limit));
 }
 
-bool judgment_debt_summary_is_owner(const struct judgment_debt_summary *d,
-                                    const struct judgment_debtor *party, size_t index)
+static bool is_owner_of_collateral(const struct judgment_debt_summary *d,
+                                   const struct judgment_debtor *party, size_t index)
 {
     return security_wording_has_owner(bytes_str(d->claim.collateral_owners.all[index]),
                                       bytes_str(party->name));
@@ -56,8 +59,8 @@ static bool own_same_collateral(const struct judgment_debt_summary *d,
 {
     bool has_any = false;
     for (size_t i = 0; i < d->claim.collateral_owners.n; i++) {
-        const bool is_owner = judgment_debt_summary_is_owner(d, a, i);
-        if (is_owner != judgment_debt_summary_is_owner(d, b, i)) return false;
+        const bool is_owner = is_owner_of_collateral(d, a, i);
+        if (is_owner != is_owner_of_collateral(d, b, i)) return false;
         has_any |= is_owner;
     }
     return has_any;
@@ -75,16 +78,40 @@ bool judgment_debt_summary_shares_limit(const struct judgment_debt_summary *d,
            own_same_collateral(d, a, b);
 }
 
+/* The proceeds of a thing with several owners have no payer, but use up the limit of each. */
+static void deduct_proceeds_of_joint_things(const struct loan_history          *h,
+                                            const struct judgment_debt_summary *d,
+                                            struct judgment_debtor             *owner)
+{
+    const struct property_list *things = case_property_list(h);
+    if (owner->judged.liability != LIABLE_COLLATERAL || owner->limit_left == 0) return;
+    POOL_EACH(m, d->received) {
+        if (m->source == NULL || m->source[0] == 0 || !m->target.is_outside_limit) continue;
+        const struct dated_sum        *paid = judgment_recovery_of_payment(d->suit, m);
+        const struct property_measure *sale = property_measure_by_id(things, m->source);
+        const struct property         *row = sale != NULL ? property_by_row(things, sale->row)
+                                                          : property_by_id(things, m->source_thing);
+        if (paid == NULL || row == NULL ||
+            d->suit->judged.payers.all[paid - d->suit->judged.recoveries.all].n > 0 ||
+            !security_wording_has_owner(bytes_str(row->owners), bytes_str(owner->name)))
+            continue;
+        owner->limit_left -= paid->amount < owner->limit_left ? paid->amount : owner->limit_left;
+        owner->has_used_part_of_cap = true;
+    }
+    if (owner->sums.total > owner->limit_left) owner->sums.total = owner->limit_left;
+    if (owner->sums.overdue > owner->limit_left) owner->sums.overdue = owner->limit_left;
+}
+
 static enum gz_err add_liable_parties(const struct loan_history    *history,
                                       struct judgment_debt_summary *d)
 {
     POOL_EACH(given, d->operative_part->liable) {
         const struct party_in_history *party = loan_history_party_by_key(history, given->key);
         struct loan_debt               own;
-        TRY(loan_debt_on_day(history,
-                             (struct debt_suit_and_party_filter){d->suit->reference, given->key},
-                             d->day, &own));
-        const struct judgment_debtor one = {
+        TRY(stopped_debt_provisional(
+            history, (struct debt_suit_and_party_filter){d->suit->reference, given->key}, d->day,
+            &own));
+        struct judgment_debtor one = {
             .judged = *given,
             .name = party->label,
             .is_less_than_claimed = court_reduced_party_liability(&d->claim, given),
@@ -94,7 +121,9 @@ static enum gz_err add_liable_parties(const struct loan_history    *history,
                 d->operative_part->is_stand_in && party->is_guarantor && party->mode == CHOICE_NONE,
             .limit_left = own.liability_cap_left,
             .ceased_on = party->gone_on,
-            .bankrupt_on = own.bankrupt_on};
+            .bankrupt_on = own.bankrupt_on,
+            .sums = own.sums};
+        deduct_proceeds_of_joint_things(history, d, &one);
         POOL_APPEND(&d->pool, d->liable, &one);
     }
     return pool_check_for_failed_allocation(&d->pool);
@@ -286,6 +315,7 @@ static enum gz_err set_debt_from_operative_part(const struct loan_history    *hi
     d->refused = refused.amount;
     d->is_less_than_claimed = !part->is_stand_in && !d->claim.lacks_complaint &&
                               awards_less_than_claimed(d, part, &refused);
+    TRY(outstanding_orders_find(history, d));
     return enforcement_requests_write_sentences(d);
 }
 

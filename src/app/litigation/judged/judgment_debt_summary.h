@@ -17,6 +17,7 @@ struct judgment_debtor {
     bool        is_mode_unknown; /* Neither orders nor a ledger say what kind of guarantor he is. */
     int64_t     limit_left;
     struct date ceased_on, bankrupt_on; /* ceased_on: the day of death or deregistration */
+    struct judgment_debt sums;          /* his own debt, which is provisional if the whole one is */
 };
 static inline bool party_has_paid_liability_cap(const struct judgment_debtor *p)
 {
@@ -72,10 +73,11 @@ struct judgment_debt_summary {
         struct judgment_debtor *all;
         size_t                  n;
     } liable;
-    /* What the debtors must still do, as an array of sentences for an application for
-     * enforcement. */
-    json_t            *orders;
-    struct memory_pool pool;
+    /* What the debtors must still do (outstanding_orders.h), and the same as an array of sentences
+     * for an application for enforcement. */
+    const struct outstanding_orders *left;
+    json_t                          *orders;
+    struct memory_pool               pool;
 };
 /* Frees its contents. Use with DEFER. */
 void judgment_debt_summary_fini(struct judgment_debt_summary *d);
@@ -91,9 +93,6 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
  */
 const struct operative_part *judgment_debt_summary_full_win(const struct judgment_debt_summary *d);
 
-/* Whether the party has provided the claim's collateral at `index`, alone or with others. */
-bool judgment_debt_summary_is_owner(const struct judgment_debt_summary *d,
-                                    const struct judgment_debtor *party, size_t index);
 /* Whether two different parties use up one limit: the paper says so, or the limit is that of the
  * collateral which they own together. */
 bool judgment_debt_summary_shares_limit(const struct judgment_debt_summary *d,

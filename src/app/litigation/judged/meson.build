@@ -11,6 +11,7 @@ app_sources += files(
   'officer_fees.c',
   'officer_form.c',
   'open_priorities.c',
+  'outstanding_orders.c',
   'enforcement_requests.c',
   'court_settlement_from_plan.c',
   'parse_operative_part_form.c',

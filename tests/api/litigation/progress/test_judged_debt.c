@@ -205,7 +205,8 @@ static void what_a_guarantor_pays_uses_up_his_limit(void **state)
     assert_debt(&d, "liable/1/max_left", "");
     record_repayment(d.sued.loan, "2025-06-10", "20000.00", "0.00", ",'party.name':'周建'");
     assert_debt(&d, "orders/1",
-                "林晓岚支付自2025年6月10日起的利息，按合同约定计算至实际清偿之日。");
+                "林晓岚支付自2025年6月10日起的利息，以未还本金为基数，"
+                "按合同约定的利率（年利率5.4%）计算至实际清偿之日。");
     assert_debt(
         &d, "orders/2",
         "周建对上述债务在最高额30,000.00元内承担连带清偿责任，扣除其已经支付的，尚余10,000.00元。");

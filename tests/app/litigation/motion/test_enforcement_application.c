@@ -240,7 +240,7 @@ static void enforcement_names_each_rate_and_keeps_to_a_limit(void **state)
     enter_judged(x, enter_received_enforcement_money,
                  "{'on':'2025-05-10','amount':'20000','way':'法院执行款','party':'周建'}");
     compose_motion(x, MOTION_ENFORCEMENT, "{}");
-    assert_says(text_at(x, LETTER), "（文书所定的40,000.00元部分）为基数，按年利率6.525%");
+    assert_says(text_at(x, LETTER), "以本金中40,000.00元的未还部分为基数，按年利率6.525%");
     assert_says(text_at(x, LETTER),
                 "在最高额50,000.00元内承担连带清偿责任，扣除其已经支付的，尚余30,000.00元");
     assert_says(text_at(x, LETTER), "申请人已收到20,000.00元：2025年5月10日周建支付20,000.00元。");

@@ -19,6 +19,7 @@
 #include "app/litigation/deadline/agreement_events.h"
 #include "app/litigation/deadline/calculate_loan_deadlines.h"
 #include "app/litigation/judged/enforcement_requests.h"
+#include "app/litigation/judged/outstanding_orders.h"
 #include "app/litigation/motion/kinds/enforcement_attachments.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
 #include "app/litigation/motion/kinds/enforcement_property.h"
@@ -159,6 +160,36 @@ static enum gz_err warn_of_enforcement_deadline(struct motion_builder *d)
     return GZ_OK;
 }
 
+static int64_t sum_after(struct dated_sums sums, int32_t day)
+{
+    int64_t sum = 0;
+    POOL_EACH(one, sums)
+        if (one->day > day) sum += one->amount < 0 ? -one->amount : one->amount;
+    return sum;
+}
+
+/* A stored draft is checked as of its own day, so its requests show nothing that is dated later. */
+static bool has_later_news(const struct motion_builder *d)
+{
+    const struct judged_debt_inputs *judged = &d->debt.suit->judged;
+    const int32_t                    day = days_since_1970_or_zero(d->day);
+    if (!date_is_before(d->day, d->context->today)) return false;
+    POOL_EACH(e, d->context->history->events)
+        if (e->kind == EVENT_BANKRUPTCY && loan_event_days_since_1970(e) > day) return true;
+    return sum_after(judged->recoveries, day) + sum_after(judged->terms.fee_changes, day) >
+           LOAN_LITTLE_FEN;
+}
+
+static enum gz_err watch_requests(struct motion_builder *d)
+{
+    DEFER(json_unref) json_t *facts = json_copy(d->debt.orders);
+    if (facts == NULL) return GZ_MEMORY;
+    TRY(enforcement_securities_list_changes(d, facts));
+    if (has_later_news(d)) TRY(json_append(facts, json_true()));
+    motion_watch_fact_for_changes(d, "判项或者收回的钱", json_incref(facts));
+    return GZ_OK;
+}
+
 enum gz_err enforcement_application_read_debt(struct motion_builder *d)
 {
     const enum gz_err e = judgment_debt_summary_read(d->context->l, d->context->loaded,
@@ -170,7 +201,7 @@ enum gz_err enforcement_application_read_debt(struct motion_builder *d)
     TRY(enforcement_respondents_check(d));
     watch_date_of_decision(d);
     TRY(motion_watch_repayments_for_changes(d));
-    motion_watch_fact_for_changes(d, "判项或者收回的钱", json_incref(d->debt.orders));
+    TRY(watch_requests(d));
     /* A refund that leaves the debt as it is still ends what the application reserves. */
     if (d->debt.suit->fees.account.refunded > 0)
         motion_watch_fact_for_changes(d, "收到的退费",
@@ -254,41 +285,6 @@ static void show_debt_figures_to_reviewer(struct motion_builder *d, int64_t requ
     if (d->debt.in_kind > 0) show_amount_to_reviewer(d, PAID_IN_KIND, d->debt.in_kind);
     if (debt_stop_has_cause(d->debt.suit, STOP_AGREEMENT_LATE))
         motion_add_reviewer_warning(d, json_string(AGREEMENT_LATE_ADVICE));
-}
-
-static bool shares_limit_with_earlier_respondent(const struct judgment_debt_summary *debt,
-                                                 const struct judgment_debtor       *party)
-{
-    for (const struct judgment_debtor *other = debt->liable.all; other < party; other++)
-        if (enforcement_respondents_include(other) &&
-            judgment_debt_summary_shares_limit(debt, party, other))
-            return true;
-    return false;
-}
-
-/* Calculates the amount to enforce, in fen: the overdue debt, or the sum that the respondents owe
- * if that is less. */
-static enum gz_err calculate_requested_sum(const struct motion_builder *d, int64_t *out)
-{
-    const struct judgment_debt *whole = &d->debt.calculated.sums;
-    bool                        asks_for_fee = !d->debt.operative_part->is_fee_on_debtors_only;
-    *out = 0;
-    POOL_EACH(one, d->debt.liable) {
-        struct loan_debt own;
-        if (!enforcement_respondents_include(one) ||
-            shares_limit_with_earlier_respondent(&d->debt, one))
-            continue;
-        asks_for_fee |= one->judged.liability == LIABLE_DEBTOR;
-        TRY(stopped_debt_provisional(
-            d->context->history,
-            (struct debt_suit_and_party_filter){d->context->suit->reference, one->judged.key},
-            d->day, &own));
-        *out += own.sums.overdue;
-    }
-    if (*out == 0 || *out > d->debt.owed.overdue) *out = d->debt.owed.overdue;
-    const int64_t without_fee = whole->total - whole->balances[OWED_COURT_FEE];
-    if (!asks_for_fee && *out > without_fee) *out = without_fee;
-    return GZ_OK;
 }
 
 /* --- writing the text of the application for enforcement -------------------------------------- */
@@ -519,26 +515,20 @@ static enum gz_err warn_of_unentered_payments(struct motion_builder *d)
     return GZ_OK;
 }
 
-static enum gz_err write_requests(struct motion_builder *d, json_t **out)
+static enum gz_err write_requests(const struct judgment_debt_summary *debt, json_t **out)
 {
-    DEFER(pool_fini) struct memory_pool pool = {0};
-    struct operative_part               part;
-    struct judgment_debt_summary        answered = d->debt; /* It borrows everything. */
-    enforcement_securities_apply(d, &pool, &part);
-    TRY(pool_check_for_failed_allocation(&pool));
-    answered.operative_part = &part;
-    if (answered.owed.overdue < answered.owed.total)
-        return enforcement_requests_for_overdue_instalments(&answered, out);
-    const enum gz_err e = enforcement_requests_write_sentences(&answered);
-    *out = answered.orders;
-    return e;
+    if (debt->owed.overdue < debt->owed.total)
+        return enforcement_requests_for_overdue_instalments(debt, out);
+    *out = json_incref(debt->orders);
+    return GZ_OK;
 }
 
 enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
                                                struct enforcement_claim *out)
 {
     DEFER(json_unref) json_t *sheet = NULL, *requests = NULL;
-    TRY(calculate_requested_sum(d, &out->amount));
+    TRY(enforcement_securities_apply(d));
+    out->amount = d->debt.left->overdue;
     if (d->debt.operative_part->further_orders[0] != 0)
         motion_add_reviewer_warning(
             d, json_sprintf("文书另有判项，未写入申请书，请核对金额和被申请人：%s",
@@ -546,11 +536,11 @@ enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
     warn_about_title(d);
     TRY(warn_of_unentered_payments(d));
     TRY(warn_of_enforcement_deadline(d));
-    enforcement_respondents_list(d, out);
+    TRY(enforcement_respondents_list(d, out));
     show_debt_figures_to_reviewer(d, out->amount);
     add_payments_to_claim(d, out);
     TRY(add_deductions_to_claim(d, out));
-    TRY(write_requests(d, &requests));
+    TRY(write_requests(&d->debt, &requests));
     out->requests = strip_final_punctuation(requests);
     TRY(reserve_omitted_delay(d, out->requests));
     TRY(add_requests_on_fees(d, out->requests));

@@ -5,6 +5,7 @@
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/debt/stopped_debt.h"
 #include "app/litigation/history/state/debt_stop.h"
+#include "app/litigation/judged/outstanding_orders.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
 #include "app/litigation/motion/kinds/enforcement_property.h"
 #include "app/litigation/motion/kinds/enforcement_rates.h"
@@ -42,13 +43,6 @@ static void other_loan_fini(struct other_loan *o)
     buf_fini(&o->why);
 }
 
-static bool has_living_debtor(const struct judgment_debt_summary *debt)
-{
-    POOL_EACH(one, debt->liable)
-        if (one->judged.liability != LIABLE_NONE && one->ceased_on.year == 0) return true;
-    return false;
-}
-
 /* The application counts for all of the case's loans once it is filed. A loan that only lacks some
  * data must therefore not be left out. */
 static bool may_be_left_out(const struct motion_builder *d)
@@ -62,7 +56,7 @@ static bool may_be_left_out(const struct motion_builder *d)
     if (debt->operative_part == NULL || !debt->calculated.is_in_force) return false;
     return days_since_1970_or_zero(d->context->today) <
                days_since_1970_or_zero(debt->enforce_from) ||
-           json_array_size(debt->orders) == 0 || !has_living_debtor(debt);
+           json_array_size(debt->orders) == 0 || debt->left->respondents_n == 0;
 }
 
 static const struct shared_case *case_of_motion(const struct motion_builder *d)
@@ -191,6 +185,7 @@ enum gz_err enforcement_claim_check_not_drafted(const struct motion_suit_context
 
 struct joined_claims {
     struct enforcement_claim *whole;
+    struct motion_builder    *application;
     struct buf                contracts, reserved, rates;
     struct date               pay_by;
     bool                      has_one_pay_by;
@@ -261,6 +256,7 @@ static enum gz_err add_claim_of_loan(struct joined_claims *x, struct motion_buil
     const enum gz_err e = enforcement_application_make_claim(d, &own);
     d->contract_no = NULL;
     TRY(e);
+    TRY(enforcement_property_add_loan(x->application, d));
     whole->amount += own.amount;
     whole->paid += own.paid;
     x->has_one_pay_by &=
@@ -299,7 +295,11 @@ static enum gz_err add_other_loan(struct joined_claims *x, struct motion_builder
 enum gz_err enforcement_claim_make(struct motion_builder *d, struct enforcement_claim *out)
 {
     const struct shared_case *c = case_of_motion(d);
-    if (c == NULL) return enforcement_application_make_claim(d, out);
+    json_object_clear(d->kind_data); /* The answers on securities may change the leads. */
+    if (c == NULL) {
+        TRY(enforcement_application_make_claim(d, out));
+        return enforcement_property_add_loan(d, d);
+    }
     *out = (struct enforcement_claim){.respondents = json_array(),
                                       .names = json_array(),
                                       .numbers = json_array(),
@@ -309,7 +309,7 @@ enum gz_err enforcement_claim_make(struct motion_builder *d, struct enforcement_
                                       .unplaced = json_array(),
                                       .sheets = json_array(),
                                       .sheet_titles = json_array()};
-    DEFER(joined_claims_fini) struct joined_claims x = {out, .pay_by = d->debt.calculated.pay_by,
+    DEFER(joined_claims_fini) struct joined_claims x = {out, d, .pay_by = d->debt.calculated.pay_by,
                                                         .has_one_pay_by = true};
     POOL_EACH(loan, c->loans)
         TRY(is_own_loan(d, loan) ? add_claim_of_loan(&x, d) : add_other_loan(&x, d, loan));

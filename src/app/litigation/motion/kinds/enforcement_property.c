@@ -4,12 +4,12 @@
 
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/state/case_property.h"
-#include "app/litigation/history/state/loan_party_lookup.h"
+#include "app/litigation/judged/outstanding_orders.h"
+#include "app/litigation/motion/kinds/enforcement_respondents.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
 #include "litigation/property/property_state.h"
-#include "litigation/security_wording.h"
 
 static enum freeze_state state_of_freezes(const struct motion_builder *loan,
                                           const struct property       *p)
@@ -21,49 +21,6 @@ static enum freeze_state state_of_freezes(const struct motion_builder *loan,
 static bool secures_loan(const struct property *p, const struct motion_builder *loan)
 {
     return identifier_list_contains(p->secured_loans, bytes_str(loan->context->history->id));
-}
-
-/* A court may have released a thing because it is exempt or another's, so that alone is no lead. */
-static bool is_worth_naming(const struct motion_builder *loan, const struct property *p)
-{
-    if (property_is_gone(p) || (p->is_undescribed && !secures_loan(p, loan))) return false;
-    return state_of_freezes(loan, p) != FREEZE_RELEASED || secures_loan(p, loan) ||
-           date_is_known(p->lead_on);
-}
-
-static bool is_liable(const struct motion_builder *loan, struct bytes name)
-{
-    const char *key = loan_history_find_party_key(loan->context->history, name);
-    POOL_EACH(one, loan->debt.liable)
-        if (one->judged.liability != LIABLE_NONE &&
-            (bytes_equal_c_string(name, one->name) ||
-             (key != NULL && strcmp(one->judged.key, key) == 0)))
-            return true;
-    return false;
-}
-
-/* Whoever the decision does not hold liable stands nowhere in the application. */
-static enum gz_err name_liable_owners(const struct motion_builder *loan, const struct property *p,
-                                      struct buf *out)
-{
-    struct bytes rest = bytes_str(p->owners), owner;
-    bool         has_others = false;
-    if (is_liable(loan, rest)) return buf_add(out, rest);
-    while (security_wording_take_owner(&rest, &owner)) {
-        has_others |= !is_liable(loan, owner);
-        if (!is_liable(loan, owner)) continue;
-        TRY(buf_add_str(out, out->n > 0 ? SECURITY_OWNERS_SEPARATOR : ""));
-        TRY(buf_add(out, owner));
-    }
-    return buf_add_str(out, has_others && out->n > 0 ? "与他人共有" : "");
-}
-
-/* A freeze is named whoever owns the thing, since the court has made it. */
-static bool belongs_to_stranger(const struct motion_builder *loan, const struct property *p)
-{
-    DEFER(wiped_buf_fini) struct buf owners = {0};
-    return p->owners[0] != 0 && state_of_freezes(loan, p) != FREEZE_STANDS &&
-           name_liable_owners(loan, p, &owners) == GZ_OK && owners.n == 0;
 }
 
 static bool is_of_other_case(const struct motion_builder *loan, const struct property_freeze *f)
@@ -105,14 +62,14 @@ static enum gz_err describe_rights(const struct motion_builder *loan, const stru
     return GZ_OK;
 }
 
-static enum gz_err describe_thing(const struct motion_builder *loan, const struct property *p,
-                                  struct buf *out)
+static enum gz_err describe_lead(const struct motion_builder   *loan,
+                                 const struct outstanding_lead *lead, struct buf *out)
 {
+    const struct property           *p = lead->row;
     DEFER(wiped_buf_fini) struct buf rights = {0};
     DEFER(json_unref) json_t        *names = json_pack("[s]", p->name);
     DEFER(json_unref) json_t        *bare = strip_final_punctuation(names);
-    TRY(name_liable_owners(loan, p, out));
-    TRY(buf_add_str(out, out->n > 0 ? "：" : ""));
+    TRY(buf_add_all(out, lead->owners, lead->owners[0] != 0 ? "：" : ""));
     TRY(p->is_undescribed
             ? buf_add_all(out, "合同约定的", property_security_label(p), "，具体情况待查明")
             : buf_add(out, json_string_bytes(json_array_get(bare, 0))));
@@ -120,41 +77,66 @@ static enum gz_err describe_thing(const struct motion_builder *loan, const struc
     return rights.n == 0 ? GZ_OK : buf_addf(out, "（%.*s）", (int)rights.n, (const char *)rights.p);
 }
 
-static bool is_named(const struct motion_builder *d, const struct property *p)
+static enum gz_err explain_absence(const struct motion_builder   *loan,
+                                   const struct outstanding_lead *lead, struct buf *out)
 {
-    return json_object_get(d->kind_data, p->id) != NULL;
+    TRY(buf_add_all(out, "财产线索未列入“", lead->row->name, "”：其所有人"));
+    if (lead->cleared == NULL) return buf_add_str(out, "不是被申请人。");
+    return buf_add_all(out, lead->cleared->party->label,
+                       enforcement_respondents_reason(loan, lead->cleared->standing),
+                       state_of_freezes(loan, lead->row) == FREEZE_STANDS
+                           ? "。该财产仍在保全中，请核对是否应申请解除。"
+                           : "。");
 }
 
-/* Every loan has the case's list, but only a loan that a thing secures calls it a security. */
+/* Under each thing's identifier, kind_data has its standing and then its line, or the reason why it
+ * has none. */
+static enum lead_standing standing_of(const json_t *kept)
+{
+    return (enum lead_standing)json_integer_value(json_array_get(kept, 0));
+}
+
+static bool has_line(enum lead_standing standing)
+{
+    return standing != LEAD_OF_STRANGER && standing != LEAD_IS_CLEARED;
+}
+
+static const json_t *find_kept(const struct motion_builder *d, const struct property *p)
+{
+    return json_object_get(d->kind_data, p->id);
+}
+
 enum gz_err enforcement_property_add_loan(struct motion_builder       *d,
                                           const struct motion_builder *loan)
 {
-    const struct properties rows = case_property_rows(loan->context->history);
     if (d->kind_data == NULL) d->kind_data = json_object();
-    POOL_EACH(p, rows) {
-        DEFER(wiped_buf_fini) struct buf line = {0};
-        if (!is_worth_naming(loan, p) || belongs_to_stranger(loan, p)) continue;
-        if (is_named(d, p) && !secures_loan(p, loan)) continue;
-        TRY(describe_thing(loan, p, &line));
-        TRY(json_put(d->kind_data, p->id, json_of_bytes(buf_bytes(&line))));
+    POOL_EACH(lead, loan->debt.left->leads) {
+        DEFER(wiped_buf_fini) struct buf text = {0};
+        const json_t                    *kept = find_kept(d, lead->row);
+        if (kept != NULL && standing_of(kept) >= lead->standing) continue;
+        TRY(has_line(lead->standing) ? describe_lead(loan, lead, &text)
+                                     : explain_absence(loan, lead, &text));
+        TRY(json_put(d->kind_data, lead->row->id,
+                     json_pack("[i, o]", (int)lead->standing, json_of_bytes(buf_bytes(&text)))));
     }
     return GZ_OK;
 }
 
 static json_t *lines_of_list(const struct motion_builder *d)
 {
-    json_t     *lines = json_array(), *line;
+    json_t     *lines = json_array(), *kept;
     const char *id;
-    json_object_foreach(d->kind_data, id, line) json_array_append(lines, line);
+    json_object_foreach(d->kind_data, id, kept)
+        if (has_line(standing_of(kept))) json_array_append(lines, json_array_get(kept, 1));
     return lines;
 }
 
 /* What was known when the enforcement ended is no reason to resume it. LAW 民诉解释#517 */
-static bool has_lead_since(const struct loan_history *h, const struct loan_event *end)
+static bool has_lead_since(const struct motion_builder *d, const struct loan_event *end)
 {
-    const struct properties rows = case_property_rows(h);
+    const struct properties rows = case_property_rows(d->context->history);
     POOL_EACH(p, rows)
-        if (date_is_known(p->lead_on) && !property_is_gone(p) &&
+        if (date_is_known(p->lead_on) && has_line(standing_of(find_kept(d, p))) &&
             date_to_days(p->lead_on) >= loan_event_days_since_1970(end))
             return true;
     return false;
@@ -162,8 +144,9 @@ static bool has_lead_since(const struct loan_history *h, const struct loan_event
 
 enum gz_err enforcement_property_ask(struct motion_builder *d, const struct loan_event *end)
 {
-    const size_t              n = json_object_size(d->kind_data);
-    const bool                needs_news = end != NULL && !has_lead_since(d->context->history, end);
+    DEFER(json_unref) json_t *lines = lines_of_list(d);
+    const size_t              n = json_array_size(lines);
+    const bool                needs_news = end != NULL && !has_lead_since(d, end);
     DEFER(json_unref) json_t *hint =
         json_sprintf("%s每行一项。%s", n > 0 ? "本案“财产”中的各项已列入，无须重填。" : "",
                      needs_news ? "恢复执行须有新发现的财产。"
@@ -172,17 +155,17 @@ enum gz_err enforcement_property_ask(struct motion_builder *d, const struct loan
     const struct form_field field = {"property",   "财产线索",
                                      TYPED_LINES,  .is_optional = !needs_news,
                                      MOTION_PAGES, .hint = json_string_value(hint)};
-    motion_watch_fact_for_changes(d, PROPERTY_FACT, lines_of_list(d));
+    motion_watch_fact_for_changes(d, PROPERTY_FACT, json_incref(lines));
     return motion_add_form_field(d, &field, NULL);
 }
 
 void enforcement_property_warn(struct motion_builder *d)
 {
-    const struct properties rows = case_property_rows(d->context->history);
-    POOL_EACH(p, rows)
-        if (is_worth_naming(d, p) && !is_named(d, p))
-            motion_add_reviewer_warning(
-                d, json_sprintf("财产线索未列入“%s”：其所有人不是被申请人。", p->name));
+    const char *id;
+    json_t     *kept;
+    json_object_foreach(d->kind_data, id, kept)
+        if (!has_line(standing_of(kept)))
+            motion_add_reviewer_warning(d, json_incref(json_array_get(kept, 1)));
 }
 
 json_t *enforcement_property_lines(const struct motion_builder *d)

@@ -1,12 +1,12 @@
-/* The property (财产线索) that an application for enforcement names: the rows of the case's list
- * (history/state/case_property.h), and what the officer adds.
+/* The property (财产线索) that an application for enforcement names: the leads that are left
+ * (outstanding_orders.h), and what the officer adds.
  * LAW 最高人民法院关于民事执行中财产调查若干问题的规定#2 */
 #pragma once
 #include "app/litigation/motion/kinds/motion_builder.h"
 
 #define PROPERTY_FACT "财产" /* The key under which a draft watches the lines. */
 
-/* Adds the lines of the loan, whose debt has been read, to those that `d` keeps in its kind_data,
+/* Adds the leads of the loan, whose debt has been read, to those that `d` keeps in its kind_data,
  * which has one for each thing. */
 enum gz_err enforcement_property_add_loan(struct motion_builder       *d,
                                           const struct motion_builder *loan);

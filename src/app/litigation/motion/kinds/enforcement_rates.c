@@ -12,35 +12,39 @@ static enum gz_err add_annual_rate(const char *prefix, int64_t rate, struct buf 
 
 /* --- ordinary interest ------------------------------------------------------------------------ */
 
-static enum gz_err describe_filled_rates(const struct judgment_debt_terms *t, struct buf *out)
+/* Lists the periods from the sums' day on, with the bases that the paper names. */
+static struct outstanding_runs list_judged_runs(const struct judgment_debt_summary *d,
+                                                struct memory_pool                 *pool)
 {
-    const int64_t rate = interest_stages_rate_on(t->on_principal, OWED_NEVER).fixed_rate;
-    const int64_t compound_rate = interest_stages_rate_on(t->on_interest, OWED_NEVER).fixed_rate;
-    TRY(add_annual_rate("以未还本金为基数，按", rate, out));
-    if (compound_rate == 0 || t->awarded[OWED_INTEREST] == 0) return GZ_OK;
-    return add_annual_rate("，并以欠付的期内利息为基数，按", compound_rate, out);
+    const struct judgment_debt_terms *t = &d->suit->judged.terms;
+    struct outstanding_runs           runs = {0};
+    POOL_EACH(period, d->operative_part->periods) {
+        const bool    is_compound = period->base_kind == ACCRUES_ON_INTEREST;
+        const int64_t whole = t->awarded[is_compound ? OWED_INTEREST : OWED_PRINCIPAL];
+        const struct outstanding_run run = outstanding_run_of_period(
+            d, period, period->base == whole ? INTEREST_BASE_UNPAID : period->base);
+        if (outstanding_period_has_rate(period) && (whole > 0 || t->contract != NULL))
+            POOL_APPEND(pool, runs, &run);
+    }
+    return runs;
 }
 
 static enum gz_err describe_ordinary_interest(const struct judgment_debt_summary *d,
                                               struct buf                         *out)
 {
-    const struct operative_part             *part = d->operative_part;
-    const struct judgment_debt_terms        *t = &d->suit->judged.terms;
-    const enum continuing_interest_rate_kind kind = enforcement_requests_rate_kind(part);
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct judgment_debt_terms   *t = &d->suit->judged.terms;
+    const struct outstanding_runs       runs = list_judged_runs(d, &pool);
     const bool is_left_to_contract = t->contract != NULL && !t->contract->is_rate_fixed;
-    const bool is_filled = !is_left_to_contract && (kind == CONTINUING_AT_CONTRACT_RATE ||
-                                                    kind == CONTINUING_AT_PENALTY_RATE);
-    const bool has_own_days = !is_left_to_contract && kind == CONTINUING_UNSTATED;
-    if (kind == CONTINUING_NONE ||
-        (is_filled && interest_stages_rate_on(t->on_principal, OWED_NEVER).fixed_rate == 0))
-        return GZ_OK;
+    TRY(pool_check_for_failed_allocation(&pool));
+    if (!is_left_to_contract && runs.n == 0) return GZ_OK;
     TRY(buf_add_str(out, "一般债务利息"));
-    if (is_left_to_contract) TRY(describe_interest_of_contract(t->contract, out));
-    else if (is_filled) TRY(describe_filled_rates(t, out));
-    else TRY(describe_awarded_rates(part, part->sums.interest, 0, out));
-    if (has_own_days) TRY(buf_add_str(out, "计算至"));
-    else TRY(append_prefixed_date("，自", t->counted_until + 1, "起计算至", out));
-    TRY(describe_interest_end_date(part, out));
+    if (is_left_to_contract) {
+        TRY(describe_interest_of_contract(t->contract, out));
+        TRY(append_prefixed_date("，自", t->counted_until + 1, "起", out));
+    } else TRY(describe_interest_runs(runs, 0, out));
+    TRY(buf_add_str(out, "计算至"));
+    TRY(describe_interest_end_date(d->operative_part, out));
     return buf_addf(out, "，一年按%d日计", t->day_base);
 }
 
@@ -61,6 +65,8 @@ static enum gz_err describe_balance(const struct judged_debt_inputs *judged, con
     if (outlays > 0) TRY(append_prefixed_yuan("，另加执行中垫付的费用", outlays, out));
     TRY(buf_add_str(out, "，此后从该余额起算，一般债务利息"));
     TRY(confirmed_balance_describe_interest(b, out));
+    if (b->restart.interest == RESTART_AT_NAMED_RATE)
+        TRY(buf_addf(out, "，一年按%d日计", judged->terms.day_base));
     return buf_add_all(out, "，加倍部分", confirmed_balance_delay_label(b));
 }
 
@@ -111,8 +117,7 @@ enum gz_err enforcement_rates_describe(const struct judgment_debt_summary *d, st
                         has_damages(judged) ? "、违约金" : "",
                         "和实现债权的费用为基数，"
                         "自履行期限届满的次日起按日万分之一点七五计算"));
-    if (judged->balance != NULL)
-        TRY(describe_balance(judged, out->n == start ? "" : "；", out));
+    if (judged->balance != NULL) TRY(describe_balance(judged, out->n == start ? "" : "；", out));
     if (out->n > start && d->interest_stopped_on.year != 0)
         TRY(describe_bankruptcy_interest_stop(d, out));
     TRY(buf_add_str(out, out->n == start ? "" : "；"));
