@@ -1,6 +1,6 @@
 #include "litigation/recorded_repayment_merge.h"
 
-#include "litigation/memory_pool.h"
+#include "litigation/payment_parts.h"
 
 enum { SMALL_TOTAL_FEN = 100 }; /* The bank tolerates as much: LOAN_LITTLE_FEN. */
 
@@ -31,6 +31,96 @@ static bool payments_are_on_same_day(struct claim_payment a, struct claim_paymen
 static bool is_same_payment(struct claim_payment a, struct claim_payment b)
 {
     return payments_are_on_same_day(a, b) && money_cmp(a.amount, b.amount) == 0;
+}
+
+static bool is_part_of(const struct recorded_repayment *r, struct claim_payment paid)
+{
+    return r->payment != 0 && is_same_payment((struct claim_payment){r->paid.date, r->whole}, paid);
+}
+
+/* --- the parts of one payment ----------------------------------------------------------------- */
+
+static bool are_treated_alike(const struct recorded_repayment *a,
+                              const struct recorded_repayment *b)
+{
+    return a->relation == b->relation && a->cause == b->cause &&
+           (date_is_same(a->changed_on, b->changed_on) ||
+            a->changed_on.year + b->changed_on.year == 0) &&
+           a->needs_ruling == b->needs_ruling && a->is_admitted_late == b->is_admitted_late &&
+           a->is_counted_otherwise == b->is_counted_otherwise;
+}
+
+static void find_payment_of_part(const struct recorded_repayments *recorded,
+                                 struct recorded_repayment *own, struct memory_pool *pool)
+{
+    struct {
+        struct payment_part *all;
+        size_t               n;
+    } alike = {0};
+    size_t at = 0, n = 0;
+    fen    sum = 0;
+    POOL_EACH(r, *recorded) {
+        if (!payments_are_on_same_day(r->paid, own->paid) || !are_treated_alike(r, own)) continue;
+        const struct payment_part part = {0, r->payer, r->number, r->note,
+                                          bytes_eq(r->channel, BYTES_LIT("减免"))};
+        if (r == own) at = alike.n;
+        POOL_APPEND(pool, alike, &part);
+    }
+    if (pool->has_failed || payment_parts_find_first(alike.all, alike.n, at) != at) return;
+    POOL_EACH(r, *recorded) {
+        if (!payments_are_on_same_day(r->paid, own->paid) || !are_treated_alike(r, own)) continue;
+        if (payment_parts_find_first(alike.all, alike.n, n++) != at || r == own) continue;
+        r->payment = own->payment = (size_t)(own - recorded->all) + 1;
+        sum += money_fen(r->paid.amount);
+    }
+    POOL_EACH(r, *recorded)
+        if (r->payment != 0 && r->payment == own->payment)
+            r->whole = money_of_fen((int64_t)sum + money_fen(own->paid.amount));
+}
+
+void recorded_repayments_find_payments(struct recorded_repayments *recorded,
+                                       struct memory_pool         *pool)
+{
+    POOL_EACH(r, *recorded)
+        if (r->payment == 0 && r->number.n > 0) find_payment_of_part(recorded, r, pool);
+}
+
+static bool are_seen_together(const struct recorded_repayment *a,
+                              const struct recorded_repayment *b)
+{
+    return a->payment != 0 && a->payment == b->payment && a->ruling == b->ruling &&
+           a->is_entered_by_judge == b->is_entered_by_judge &&
+           a->is_adopted_unasked == b->is_adopted_unasked &&
+           (a->reason == NULL || b->reason == NULL || strcmp(a->reason, b->reason) == 0);
+}
+
+bool recorded_repayment_is_further_part(const struct recorded_repayments *recorded,
+                                        const struct recorded_repayment  *r)
+{
+    for (const struct recorded_repayment *earlier = recorded->all; earlier < r; earlier++)
+        if (are_seen_together(earlier, r)) return true;
+    return false;
+}
+
+struct recorded_repayments recorded_repayments_join(const struct recorded_repayments *recorded,
+                                                    struct memory_pool               *pool)
+{
+    struct recorded_repayments payments = {0};
+    POOL_EACH(part, *recorded) {
+        struct recorded_repayment *whole = NULL;
+        POOL_EACH(one, payments)
+            if (are_seen_together(one, part)) whole = one;
+        if (whole == NULL) {
+            POOL_APPEND(pool, payments, part);
+            continue;
+        }
+        const struct recorded_repayment first = *whole;
+        if (whole->parts.n == 0) POOL_APPEND(pool, whole->parts, &first);
+        POOL_APPEND(pool, whole->parts, part);
+        whole->paid.amount =
+            money_of_fen(money_fen(first.paid.amount) + money_fen(part->paid.amount));
+    }
+    return payments;
 }
 
 /* --- deducting small repayments unasked ------------------------------------------------------- */
@@ -125,6 +215,18 @@ static bool match_judge_entered_repayment_to_record(struct recorded_repayments *
     return found != NULL;
 }
 
+static bool match_entered_repayment_to_parts(struct recorded_repayments *recorded,
+                                             struct claim_payment entered, int rank)
+{
+    size_t found = 0;
+    POOL_EACH(r, *recorded) {
+        if (!can_match(r, rank) || !is_part_of(r, entered)) continue;
+        if (found == 0) found = r->payment;
+        if (r->payment == found) mark_as_entered_by_judge(r);
+    }
+    return found != 0;
+}
+
 /* Matches the repayments that the judge typed in for one day with that day's records by their
  * total. A bank may book one payment as several records, such as one for each loan note. */
 static bool match_entered_and_recorded_daily_totals(struct recorded_repayments          *recorded,
@@ -160,7 +262,8 @@ static void match_entered_repayments(struct recorded_repayments    *recorded,
 {
     size_t kept = 0;
     for (size_t i = 0; i < facts->repayments_n; i++)
-        if (!match_judge_entered_repayment_to_record(recorded, facts->repayments[i], rank))
+        if (!match_judge_entered_repayment_to_record(recorded, facts->repayments[i], rank) &&
+            !match_entered_repayment_to_parts(recorded, facts->repayments[i], rank))
             facts->repayments[kept++] = facts->repayments[i];
     facts->repayments_n = kept;
     for (size_t i = 0; i < facts->repayments_n;) {
@@ -192,7 +295,7 @@ bool recorded_repayments_contain(const struct recorded_repayments *recorded,
 {
     fen of_day = 0;
     POOL_EACH(r, *recorded) {
-        if (is_same_payment(r->paid, paid)) return true;
+        if (is_same_payment(r->paid, paid) || is_part_of(r, paid)) return true;
         if (r->relation != REPAYMENT_UNCOUNTED && payments_are_on_same_day(r->paid, paid))
             of_day += money_fen(r->paid.amount);
     }
@@ -220,7 +323,7 @@ struct repayment_total recorded_repayments_total(const struct recorded_repayment
     POOL_EACH(r, *recorded)
         if (r->relation == relation && (relation != REPAYMENT_UNCOUNTED || r->needs_ruling) &&
             money_add(total.amount, r->paid.amount, &total.amount) == GZ_OK)
-            total.n++;
+            total.n += !recorded_repayment_is_further_part(recorded, r);
     return total;
 }
 

@@ -1,6 +1,7 @@
 /* The repayments that a court finds in the records of a sued loan. They are merged with the
  * repayments that the judge has typed in, so that none is deducted twice. Pure. */
 #pragma once
+#include "litigation/memory_pool.h"
 #include "litigation/recalculated_claim.h"
 
 enum { REPAYMENT_KEY_SIZE = 96 };
@@ -55,7 +56,15 @@ struct recorded_repayment {
      * It is not deducted again, although the balance may lack it. */
     bool        is_admitted_late;
     /* Empty if not disclosed. Only the judge reads the payer. */
-    struct bytes         channel, payer;
+    struct bytes channel, payer, number, note;
+    /* The parts of one payment (payment_parts.h) share `payment`, and `whole` is their sum. Both
+     * are 0 for a payment in one part. */
+    size_t       payment;
+    struct money whole;
+    struct {
+        struct recorded_repayment *all;
+        size_t                     n;
+    } parts; /* only in a joined list, and only if there are several */
     /* The rest is set only for REPAYMENT_UNCOUNTED. */
     enum repayment_cause cause;
     struct date          changed_on; /* the proven day of the bank's act; year 0: there is none */
@@ -66,6 +75,18 @@ struct recorded_repayments {
     struct recorded_repayment *all; /* sorted by day */
     size_t                     n;
 };
+
+/* Sets `payment` and `whole`. Parts that the complaint or the bank has treated differently, as by
+ * reversing only one, are payments of their own. */
+void recorded_repayments_find_payments(struct recorded_repayments *recorded,
+                                       struct memory_pool         *pool);
+/* Whether people see the repayment together with an earlier one of the list. Rulings are stored
+ * part by part, and parts with different rulings are seen apart. */
+bool recorded_repayment_is_further_part(const struct recorded_repayments *recorded,
+                                        const struct recorded_repayment  *r);
+/* Returns a list in the pool with each payment once, under its first part's key. */
+struct recorded_repayments recorded_repayments_join(const struct recorded_repayments *recorded,
+                                                    struct memory_pool               *pool);
 
 /* Marks the repayments that the complaint lacks as small, if they total at most 1.00 yuan. Those
  * from a decision's day on (year 0: there is none) are left out, since it cannot allow for them. */
@@ -83,15 +104,15 @@ bool recorded_repayment_awaits_ruling(const struct recorded_repayment *r);
  * same day and total. Records that do not fit into *facts revert to undecided. */
 void repayments_merge_into_judge_findings(struct recorded_repayments    *recorded,
                                           struct judge_findings_of_fact *facts);
-/* Whether the loan's records show the payment `paid`: as one record with its day and amount, or as
- * several records of that day that add up to its amount. */
+/* Whether the loan's records show the payment `paid`: as one record or payment with its day and
+ * amount, or as all records of that day together. */
 bool recorded_repayments_contain(const struct recorded_repayments *recorded,
                                  struct claim_payment              paid);
 
 /* Whether a payment is adopted as it was first recorded, and not declined as it is now booked. */
 bool recorded_repayments_are_doubled(const struct recorded_repayments *recorded);
 
-/* A total of uncounted repayments leaves out those that need no ruling. */
+/* `n` counts payments. A total of uncounted repayments leaves out those that need no ruling. */
 struct repayment_total {
     size_t       n;
     struct money amount;

@@ -147,11 +147,59 @@ static void only_unasked_adoptions_are_taken_back(void **)
     assert_false(recorded_repayments_release_small(&recorded, &facts));
 }
 
+static struct recorded_repayment *record_part(int day, const char *number, const char *note)
+{
+    record_repayment(day, 100, REPAYMENT_LATER, REPAYMENT_UNDECIDED);
+    rows[recorded.n - 1].number = bytes_str(number);
+    rows[recorded.n - 1].note = bytes_str(note);
+    return &rows[recorded.n - 1];
+}
+
+static size_t count_payments(void)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    recorded_repayments_find_payments(&recorded, &pool);
+    return recorded_repayments_join(&recorded, &pool).n;
+}
+
+static void only_bookings_of_one_transaction_are_one_payment(void **)
+{
+    record_part(1, "T1", "A");
+    record_part(1, "T1", "A");
+    record_part(1, "t1", "B");
+    record_part(1, "T1", "C")->payer = BYTES_LIT("罗春燕");
+    record_part(1, "T1", "D")->channel = BYTES_LIT("减免");
+    record_part(1, "T1", "E")->relation = REPAYMENT_UNCOUNTED;
+    record_part(1, "T2", "A");
+    record_part(1, "T2", "A");
+    record_part(1, "", "A");
+    record_part(1, "", "B");
+    record_part(2, "T1", "F");
+    assert_int_equal(count_payments(), recorded.n - 2);
+    assert_int_equal(money_fen(rows[1].whole), 30000);
+    rows[2].ruling = REPAYMENT_DECLINED;
+    assert_int_equal(count_payments(), recorded.n - 1);
+}
+
+static void a_typed_payment_takes_its_parts_among_others(void **)
+{
+    record_part(1, "T1", "A");
+    record_part(1, "T2", "A");
+    record_part(1, "T1", "B");
+    assert_int_equal(count_payments(), 2);
+    type_repayment(1, 200);
+    assert_int_equal(deducted_yuan(), 200);
+    assert_true(rows[0].is_entered_by_judge && rows[2].is_entered_by_judge);
+    assert_int_equal(rows[1].ruling, REPAYMENT_UNDECIDED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup(only_adopted_records_are_added, clear_case),
         cmocka_unit_test_setup(a_typed_record_counts_once_whatever_its_ruling, clear_case),
+        cmocka_unit_test_setup(only_bookings_of_one_transaction_are_one_payment, clear_case),
+        cmocka_unit_test_setup(a_typed_payment_takes_its_parts_among_others, clear_case),
         cmocka_unit_test_setup(two_equal_payments_stay_two, clear_case),
         cmocka_unit_test_setup(a_payment_in_parts_is_the_same_payment, clear_case),
         cmocka_unit_test_setup(one_beyond_the_limit_is_open_again, clear_case),

@@ -98,13 +98,34 @@ static json_t *alleged_repayments_json(const struct case_award_calculation *a,
     return list;
 }
 
+static json_t *parts_json(const struct recorded_repayment *r)
+{
+    json_t *list = r->parts.n == 0 ? NULL : json_array();
+    POOL_EACH(part, r->parts)
+        (void)json_array_append_new(list,
+                                    JSON_OBJECT_OF(PUT("key", part->key), PUT("note", part->note),
+                                                   PUT("amount", part->paid.amount)));
+    return list;
+}
+
+static bool has_twin(const struct repayment_review *review, const struct recorded_repayment *r)
+{
+    POOL_EACH(part, r->parts)
+        if (uncounted_repayments_count_twins(review, part) > 0) return true;
+    return uncounted_repayments_count_twins(review, r) > 0;
+}
+
 /* Lists the loan's recorded repayments with the judge's ruling on each. A repayment that the
  * complaint already mentions is listed only if the judge has also entered it in a finding, or if it
  * was admitted late. */
 static json_t *recorded_repayments_json(const struct case_award_calculation *a)
 {
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct recorded_repayments    payments =
+        recorded_repayments_join(&a->compared.repayment_review.repayments, &pool);
+    if (pool.has_failed) return NULL;
     json_t *list = json_array();
-    POOL_EACH(r, a->compared.repayment_review.repayments) {
+    POOL_EACH(r, payments) {
         if (r->relation == REPAYMENT_IN_COMPLAINT && !r->is_entered_by_judge &&
             !r->is_admitted_late)
             continue;
@@ -116,9 +137,8 @@ static json_t *recorded_repayments_json(const struct case_award_calculation *a)
                 PUT("ruling", repayment_ruling_name(r->ruling)),
                 PUT_IF(r->is_adopted_unasked, "is_adopted_unasked", json_true()),
                 PUT_IF(r->is_admitted_late, "is_admitted_late", json_true()),
-                PUT_IF(r->payer.n > 0, "payer", r->payer),
-                PUT_IF(uncounted_repayments_count_twins(&a->compared.repayment_review, r) > 0,
-                       "has_twin", json_true()),
+                PUT_IF(r->payer.n > 0, "payer", r->payer), PUT_IF_ANY("parts", parts_json(r)),
+                PUT_IF(has_twin(&a->compared.repayment_review, r), "has_twin", json_true()),
                 PUT_IF_ANY("may_be", near == NULL ? NULL
                                                   : JSON_OBJECT_OF(PUT("on", near->date),
                                                                    PUT("amount", near->amount))),

@@ -33,8 +33,8 @@ struct operative_part {
     int     day_base;              /* the days in a year for interest: 360 or 365 */
     int     days_to_pay; /* days allowed for payment once the decision is final; -1: not stated */
 
-    /* The adopted repayments that the claim lacks and the sums cover, as totals by day. Only the
-     * court's file has them. Empty: there are none, or the file does not say. */
+    /* The adopted repayments that the claim lacks and the sums cover; older files have totals by
+     * day. Only the court's file has them. Empty: there are none, or the file does not say. */
     struct dated_sums repayments;
     struct dated_sums declined; /* the recorded repayments that the judge has not deducted */
     bool              has_all_repayments; /* The sums have deducted no others. */

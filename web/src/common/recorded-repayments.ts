@@ -9,6 +9,7 @@ interface RecordedRepayment {
   channel?: string
   payer?: string
   cause_words?: string
+  parts?: unknown[]
 }
 
 /** Every recorded repayment that the complaint or the recalculation does not count. */
@@ -17,7 +18,13 @@ export const listRecordedRepayments = (
 ): RecordedRepayment[] => [...records.repayments, ...(records.uncounted ?? [])]
 
 export const describeRecordedRepayment = (r: RecordedRepayment): string => {
-  const source = [r.channel, r.payer && `还款人：${r.payer}`].filter(Boolean).join('，')
+  const source = [
+    r.channel,
+    r.payer && `还款人：${r.payer}`,
+    r.parts && `按借据分 ${r.parts.length} 笔入账`,
+  ]
+    .filter(Boolean)
+    .join('，')
   const amount = `${formatYuan(r.amount)} 元${source && `（${source}）`}`
   return `${r.kind_label}：${[longDate(r.on), amount, r.cause_words].filter(Boolean).join('，')}`
 }

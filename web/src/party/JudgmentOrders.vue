@@ -63,11 +63,11 @@ const checkNote = computed(() => {
     <p v-if="orders.not_due">
       另有本金 {{ formatYuan(orders.not_due) }} 元当时还没到期，不在上面的合计里，仍要按合同还。
     </p>
-    <p v-for="{ on, amount } in orders.repayments" :key="on">
-      {{ longDate(on) }}这天还的钱，上面一共扣掉了 {{ formatYuan(amount) }} 元。
+    <p v-for="({ on, amount }, i) in orders.repayments" :key="i">
+      {{ longDate(on) }}还的 {{ formatYuan(amount) }} 元，上面已经扣掉。
     </p>
-    <p v-for="{ on, amount } in orders.declined" :key="on">
-      {{ longDate(on) }}这天还的钱，一共有 {{ formatYuan(amount) }} 元上面没有扣。
+    <p v-for="({ on, amount }, i) in orders.declined" :key="i">
+      {{ longDate(on) }}还的 {{ formatYuan(amount) }} 元，上面没有扣。
     </p>
     <p class="limits">
       <b>这是{{ paper }}写的金额，不是今天还欠的。</b

@@ -75,7 +75,11 @@ export const chooseOnlineOrInPerson = async (step: Schemas['Way']['step'], isOnl
   )
 }
 
-const CHANNEL_NOTES: Record<string, string> = { 代偿: '（别人代还）', 减免: '（银行减免）' }
+const CHANNEL_NOTES: Record<string, string> = {
+  代偿: '（别人代还）',
+  减免: '（银行减免）',
+  法院执行款: '（法院划给银行）',
+}
 /** The recorded repayments that the complaint does not count, each with a plain note. */
 export const foundRepayments = computed(() => {
   const { repayments = [], uncounted = [] } = served.value.records ?? {}

@@ -259,6 +259,8 @@ static enum gz_err review_repayment_records(const struct complaint_comparison_co
         &(struct uncounted_repayments_input){known_records(c), &held_claim,
                                              is_continuous ? &held_claim : &cited_claim},
         out));
+    recorded_repayments_find_payments(&out->repayments, &pool);
+    TRY(pool_check_for_failed_allocation(&pool));
     /* Report unreadable records only if no record of the loan is missing. Otherwise a record that
      * the bank withheld would be reported twice: as missing and as unreadable. */
     out->has_unreadable = held.has_unreadable && is_continuous;

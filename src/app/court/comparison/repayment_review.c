@@ -35,8 +35,8 @@ struct recorded_repayment repayment_review_read(struct repayment_review     *r,
                                                 const struct voucher_record *record,
                                                 struct claim_payment         paid)
 {
-    static const char *const  channels[] = {"手机银行", "网上银行", "柜面",
-                                            "自动扣款", "代偿",     "减免"};
+    static const char *const  channels[] = {"手机银行", "网上银行", "柜面",      "自动扣款",
+                                            "代偿",     "减免",     "法院执行款"};
     const struct bytes        channel = voucher_value(rows, record, "channel").text;
     const struct bytes        payer = voucher_value(rows, record, "party.name").text;
     struct recorded_repayment one = {.paid = paid};
@@ -47,6 +47,9 @@ struct recorded_repayment repayment_review_read(struct repayment_review     *r,
     for (size_t i = 0; i < COUNT_OF(channels); i++)
         if (bytes_eq(channel, bytes_str(channels[i]))) one.channel = bytes_str(channels[i]);
     if (payer.n > 0) one.payer = bytes_str(pool_copy_string(&r->pool, payer));
+    one.number =
+        bytes_str(pool_copy_string(&r->pool, voucher_value(rows, record, "transaction_no").text));
+    one.note = bytes_str(pool_copy_string(&r->pool, voucher_value(rows, record, "note_no").text));
     return one;
 }
 
@@ -159,8 +162,11 @@ static const char *label_of_repayment(const struct recorded_repayment *r)
 
 static enum gz_err describe_uncounted_repayments(const struct repayment_review *r, struct buf *out)
 {
-    size_t n = 0;
-    POOL_EACH(one, r->repayments) {
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct recorded_repayments    payments = recorded_repayments_join(&r->repayments, &pool);
+    size_t                              n = 0;
+    TRY(pool_check_for_failed_allocation(&pool));
+    POOL_EACH(one, payments) {
         const bool is_news = one->relation != REPAYMENT_IN_COMPLAINT || one->is_admitted_late;
         if (!is_news || ++n > RECORDS_LISTED_MAX) continue;
         TRY(buf_addf(out, "%s：%s，", label_of_repayment(one),
@@ -169,6 +175,7 @@ static enum gz_err describe_uncounted_repayments(const struct repayment_review *
         TRY(buf_add_str(out, "元"));
         if (one->channel.n > 0)
             TRY(buf_addf(out, "（%.*s）", (int)one->channel.n, (const char *)one->channel.p));
+        if (one->parts.n > 0) TRY(buf_addf(out, "，按借据分%zu笔入账", one->parts.n));
         const struct repayment_words cause = repayment_review_describe_cause(one);
         TRY(buf_add_all(out, cause.text[0] == 0 ? "" : "，", cause.text, "。\n"));
     }
@@ -213,6 +220,15 @@ enum gz_err repayment_review_describe_doubts(const struct repayment_review *r, s
 
 /* --- encoding the review as JSON -------------------------------------------------------------- */
 
+/* The status is stored in plain text, so it has no note's number. */
+static json_t *amounts_of_parts_json(const struct recorded_repayment *r)
+{
+    json_t *list = r->parts.n == 0 ? NULL : json_array();
+    POOL_EACH(part, r->parts)
+        (void)json_array_append_new(list, JSON_OBJECT_OF(PUT("amount", part->paid.amount)));
+    return list;
+}
+
 json_t *recorded_repayment_json(const struct recorded_repayment *r)
 {
     const bool                   is_uncounted = r->relation == REPAYMENT_UNCOUNTED;
@@ -222,6 +238,7 @@ json_t *recorded_repayment_json(const struct recorded_repayment *r)
         PUT("kind", repayment_relation_name(r->relation)), PUT("kind_label", label_of_repayment(r)),
         PUT("is_counted", (bool)(r->ruling == REPAYMENT_COUNTED)),
         PUT_IF(r->channel.n > 0, "channel", r->channel),
+        PUT_IF_ANY("parts", amounts_of_parts_json(r)),
         PUT_IF(is_uncounted, "cause", causes[r->cause].name),
         PUT_IF(is_uncounted, "cause_words", cause.text),
         PUT_IF_ANY("changed_on", json_of_date_unless_unset(r->changed_on)),
@@ -231,16 +248,19 @@ json_t *recorded_repayment_json(const struct recorded_repayment *r)
 static enum gz_err add_gaps_and_uncounted_repayments_to_json(const struct repayment_review *r,
                                                              json_t                        *out)
 {
-    DEFER(buf_fini) struct buf text = {0};
-    DEFER(json_unref) json_t  *repayments = json_array(), *uncounted = json_array();
-    struct bytes               line;
+    DEFER(buf_fini) struct buf          text = {0};
+    DEFER(json_unref) json_t           *repayments = json_array(), *uncounted = json_array();
+    DEFER(json_unref) json_t           *uncovered = json_array(), *unproved = json_array();
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct recorded_repayments    payments = recorded_repayments_join(&r->repayments, &pool);
+    struct bytes                        line;
+    TRY(pool_check_for_failed_allocation(&pool));
     for (size_t i = 0; i < r->completeness.periods_n; i++) {
         const struct period_without_records *p = &r->completeness.periods_without_records[i];
-        TRY(json_append(json_object_get(out, "uncovered"),
-                        JSON_OBJECT_OF(PUT("from", p->from), PUT("to", p->to),
-                                       PUT("days", json_integer(p->length_days)))));
+        TRY(json_append(uncovered, JSON_OBJECT_OF(PUT("from", p->from), PUT("to", p->to),
+                                                  PUT("days", json_integer(p->length_days)))));
     }
-    POOL_EACH(one, r->repayments) {
+    POOL_EACH(one, payments) {
         json_t *list = one->relation == REPAYMENT_UNCOUNTED ? uncounted : repayments;
         if (one->relation != REPAYMENT_IN_COMPLAINT && json_array_size(list) < RECORDS_LISTED_MAX)
             TRY(json_append(list, recorded_repayment_json(one)));
@@ -249,8 +269,9 @@ static enum gz_err add_gaps_and_uncounted_repayments_to_json(const struct repaym
     if (json_array_size(uncounted) > 0) TRY(json_put(out, "uncounted", json_incref(uncounted)));
     TRY(repayment_review_describe_doubts(r, &text));
     for (struct bytes rest = buf_bytes(&text); bytes_take_line(&rest, &line);)
-        TRY(json_append(json_object_get(out, "unproved"), json_of_bytes(line)));
-    return GZ_OK;
+        TRY(json_append(unproved, json_of_bytes(line)));
+    TRY(json_put(out, "uncovered", json_incref(uncovered)));
+    return json_put(out, "unproved", json_incref(unproved));
 }
 
 json_t *repayment_review_json(const struct repayment_review *r)
@@ -269,8 +290,8 @@ json_t *repayment_review_json(const struct repayment_review *r)
         PUT_IF(s->verdict == CHAIN_CONTRADICTED, "remark", RESTORE_REMARK),
         PUT_IF_ANY("books_on", json_of_date_unless_unset(r->books_on)),
         PUT_IF_ANY("as_of", json_of_date_unless_unset(s->as_of)), PUT("entries", s->entries_n),
-        PUT("other_entries", s->non_claim_entries_n), PUT("uncovered", json_array()),
-        PUT_IF(s->periods_n > 0, "uncovered_words", UNCOVERED_WORDS), PUT("unproved", json_array()),
+        PUT("other_entries", s->non_claim_entries_n),
+        PUT_IF(s->periods_n > 0, "uncovered_words", UNCOVERED_WORDS),
         PUT_IF(r->is_recalculated, "recalculated", r->recalculated),
         PUT_IF(overclaimed_amount_in_fen(r) > 0, "overclaimed",
                money_of_fen(overclaimed_amount_in_fen(r))));

@@ -15,12 +15,14 @@ static enum gz_err deduct_recorded_repayments(const struct case_award_calculatio
         if (r->relation == REPAYMENT_IN_COMPLAINT || r->ruling == REPAYMENT_DECLINED ||
             (last_day != 0 && date_to_days(r->paid.date) > last_day))
             continue;
+        const bool is_first =
+            !recorded_repayment_is_further_part(&a->compared.repayment_review.repayments, r);
         if (r->relation == REPAYMENT_UNCOUNTED && r->ruling != REPAYMENT_ADOPTED) {
-            out->undecided_n += r->ruling == REPAYMENT_UNDECIDED;
+            out->undecided_n += is_first && r->ruling == REPAYMENT_UNDECIDED;
             continue;
         }
         TRY(money_add(total->amount, r->paid.amount, &total->amount));
-        total->n++;
+        total->n += is_first;
         if (++n <= FOUND_REPAYMENTS_MAX && r->ruling != REPAYMENT_COUNTED)
             facts.repayments[facts.repayments_n++] = r->paid;
     }

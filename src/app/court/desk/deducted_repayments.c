@@ -99,12 +99,15 @@ static void list_repayments(const struct case_award_calculation *a, enum sums_or
         add_repayment((struct listed_repayment){near_repayments_dated_sum(facts->repayments[i]),
                                                 FOUND_DEDUCTED, false},
                       sums, pool, out);
-    POOL_EACH(r, *recorded) {
+    struct recorded_repayments parts = {0};
+    POOL_EACH(r, *recorded)
+        if (is_listed(recorded, r)) POOL_APPEND(pool, parts, r);
+    const struct recorded_repayments payments = recorded_repayments_join(&parts, pool);
+    POOL_EACH(r, payments) {
         const struct listed_repayment one = {near_repayments_dated_sum(r->paid),
                                              finding_on(r, sums),
                                              r->relation != REPAYMENT_UNCOUNTED};
-        if (is_listed(recorded, r) && (one.finding != FOUND_NOTHING || !r->is_small))
-            add_repayment(one, sums, pool, out);
+        if (one.finding != FOUND_NOTHING || !r->is_small) add_repayment(one, sums, pool, out);
     }
     if (out->n > 1) qsort(out->all, out->n, sizeof *out->all, compare_repayments);
 }
@@ -356,14 +359,6 @@ static bool may_be_deducted_otherwise(const struct deducted_repayments *list, st
     return false;
 }
 
-static void add_to_total_of_day(struct dated_sums *totals, struct dated_sum paid,
-                                struct memory_pool *pool)
-{
-    if (totals->n > 0 && totals->all[totals->n - 1].day == paid.day)
-        totals->all[totals->n - 1].amount += paid.amount;
-    else POOL_APPEND(pool, *totals, &paid);
-}
-
 enum gz_err deducted_repayments_add_to_part(struct deducted_repayments list, const json_t *request,
                                             struct memory_pool *pool, struct operative_part *p,
                                             struct buf *why)
@@ -371,10 +366,10 @@ enum gz_err deducted_repayments_add_to_part(struct deducted_repayments list, con
     if (list.state == DEDUCTIONS_LEFT_TO_BANK) return GZ_OK;
     if (list.state == DEDUCTIONS_ASKED) TRY(read_answer(&list, request, pool, why));
     POOL_EACH(one, list) {
-        if (one->finding == FOUND_DEDUCTED) add_to_total_of_day(&p->repayments, one->paid, pool);
+        if (one->finding == FOUND_DEDUCTED) POOL_APPEND(pool, p->repayments, &one->paid);
         if (one->finding == FOUND_DECLINED && one->is_booked &&
             !may_be_deducted_otherwise(&list, one->paid))
-            add_to_total_of_day(&p->declined, one->paid, pool);
+            POOL_APPEND(pool, p->declined, &one->paid);
     }
     p->has_all_repayments = true;
     return pool_check_for_failed_allocation(pool);

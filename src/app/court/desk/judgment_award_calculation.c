@@ -127,7 +127,9 @@ static void decide_award_from_issue_outcomes(struct case_award_calculation *a)
             c, case_defendant_at_position(&c->court_case, issue->number), a->outcomes[i].liability);
     }
     POOL_EACH(r, a->compared.repayment_review.repayments) {
-        a->open_repayments_n += recorded_repayment_awaits_ruling(r);
+        a->open_repayments_n +=
+            recorded_repayment_awaits_ruling(r) &&
+            !recorded_repayment_is_further_part(&a->compared.repayment_review.repayments, r);
         in.has_omitted_repayments |= r->relation == REPAYMENT_OMITTED &&
                                      verdict_says_loan_records_have_no_gap(
                                          a->compared.repayment_review.completeness.verdict);

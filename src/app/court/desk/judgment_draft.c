@@ -10,6 +10,7 @@
 #include "base/wiped_buf.h"
 #include "litigation/json_value_parsers.h"
 #include "litigation/loan_event.h"
+#include "litigation/payment_parts.h"
 #include "litigation/statutory_rates.h"
 
 /* --- the structs whose values fill the draft judgment's template ------------------------------ */
@@ -46,7 +47,7 @@ struct drafted_sums {
 struct drafted_repayment {
     struct date  on;
     struct money amount;
-    struct bytes channel, payer, cause, text;
+    struct bytes channel, payer, parts, cause, text;
 };
 struct drafted_findings {
     /* The result code of the judge's finding on each subject: the loan's term, the interest rate,
@@ -130,9 +131,9 @@ static const struct suit_field_schema sum_facts[] = {
 static const struct suit_object_schema sums_group = DRAFT_GROUP(drafted_sums, sum_facts);
 
 #define PAID(...) DRAFT_FACT(drafted_repayment, __VA_ARGS__)
-static const struct suit_field_schema repayment_facts[] = {PAID(DATE, on),      PAID(MONEY, amount),
-                                                           PAID(TEXT, channel), PAID(TEXT, payer),
-                                                           PAID(TEXT, cause),   PAID(TEXT, text)};
+static const struct suit_field_schema repayment_facts[] = {
+    PAID(DATE, on),    PAID(MONEY, amount), PAID(TEXT, channel), PAID(TEXT, payer),
+    PAID(TEXT, parts), PAID(TEXT, cause),   PAID(TEXT, text)};
 static const struct suit_object_schema repayment_group =
     DRAFT_GROUP(drafted_repayment, repayment_facts);
 
@@ -220,13 +221,25 @@ static struct bytes dispute_topic_result_code(const struct case_award_calculatio
     return result == RESULT_PARTLY ? BYTES_LIT("partly") : BYTES_LIT("proved");
 }
 
+static struct bytes name_parts(const struct recorded_repayment *r, struct memory_pool *pool)
+{
+    DEFER(wiped_buf_fini) struct buf names = {0};
+    POOL_EACH(part, r->parts)
+        pool->has_failed |=
+            payment_parts_add_name(part->note, money_fen(part->paid.amount), &names) != GZ_OK;
+    return draft_sanitise_line(pool, pool_copy_string(pool, buf_bytes(&names)));
+}
+
 static void add_recorded_repayment_to_draft(const struct recorded_repayment *r,
                                             struct memory_pool *pool, struct drafted_findings *out)
 {
     const struct repayment_words cause = repayment_review_describe_cause(r);
     struct drafted_repayment     paid = {
-        r->paid.date, r->paid.amount, r->channel,
+        r->paid.date,
+        r->paid.amount,
+        r->channel,
         .payer = draft_sanitise_line(pool, pool_copy_string(pool, r->payer)),
+        .parts = name_parts(r, pool),
         .cause = bytes_str(pool_copy_string(pool, bytes_str(cause.text)))};
     if (r->ruling == REPAYMENT_DECLINED) {
         paid.text = draft_sanitise_sentences(pool, r->reason);
@@ -280,8 +293,9 @@ static struct drafted_findings build_findings_for_draft(const struct proposed_ju
                                                .amount = facts->repayments[i].amount};
         DRAFT_APPEND(pool, out.repayments, &paid);
     }
-    POOL_EACH(r, a->compared.repayment_review.repayments)
-        add_recorded_repayment_to_draft(r, pool, &out);
+    const struct recorded_repayments payments =
+        recorded_repayments_join(&a->compared.repayment_review.repayments, pool);
+    POOL_EACH(r, payments) add_recorded_repayment_to_draft(r, pool, &out);
     POOL_EACH(q, j->questions) add_question_to_draft(q, pool, &out);
     return out;
 }

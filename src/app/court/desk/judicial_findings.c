@@ -626,8 +626,11 @@ static enum gz_err add_repayments_with_ruling_to_docket(struct case_with_defenda
     DEFER(buf_fini) struct buf text = {0};
     const char                *result = ruling == REPAYMENT_ADOPTED ? "proved" : "not_proved";
     DEFER(json_unref) json_t  *members = JSON_OBJECT_OF(PUT("result", result));
-    size_t                     n = 0;
-    POOL_EACH(r, *recorded) {
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct recorded_repayments    payments = recorded_repayments_join(recorded, &pool);
+    size_t                              n = 0;
+    TRY(pool_check_for_failed_allocation(&pool));
+    POOL_EACH(r, payments) {
         const bool is_ruled = r->ruling == ruling && !r->is_adopted_unasked;
         if (!is_ruled || r->is_entered_by_judge || ++n > TYPED_REPAYMENTS_MAX) continue;
         TRY(buf_add_all(&text, n == 1 ? "原告的记录所载的" : "、",

@@ -21,9 +21,12 @@ const struct claim_payment *near_repayments_find_typed(const struct judge_findin
                                                        const struct recorded_repayment     *r)
 {
     if (r->is_entered_by_judge || r->is_small) return NULL;
-    for (size_t i = 0; i < facts->repayments_n - facts->adopted_n; i++)
-        if (near_repayments_may_be_one(near_repayments_dated_sum(facts->repayments[i]),
-                                       near_repayments_dated_sum(r->paid)))
+    const struct dated_sum own = near_repayments_dated_sum(r->paid);
+    const struct dated_sum whole = {own.day, r->payment != 0 ? money_fen(r->whole) : own.amount};
+    for (size_t i = 0; i < facts->repayments_n - facts->adopted_n; i++) {
+        const struct dated_sum typed = near_repayments_dated_sum(facts->repayments[i]);
+        if (near_repayments_may_be_one(typed, own) || near_repayments_may_be_one(typed, whole))
             return &facts->repayments[i];
+    }
     return NULL;
 }

@@ -22,11 +22,16 @@ const RULINGS = {
 }
 /** The most repayments that the server accepts in one request. */
 const REPAYMENTS_PER_REQUEST_MAX = 400
-const openKeys = computed(() =>
-  props.repayments
-    .flatMap((r) => (r.ruling === 'open' && !r.may_be ? [r.key] : []))
-    .slice(0, REPAYMENTS_PER_REQUEST_MAX),
-)
+/** A ruling on a payment is a ruling on each part that the judge has seen. */
+const keysOf = (r: RepaymentWithRuling) => r.parts?.map(({ key }) => key) ?? [r.key]
+const open = computed(() => {
+  let keysN = 0
+  return props.repayments
+    .filter((r) => r.ruling === 'open' && !r.may_be)
+    .filter((r) => (keysN += keysOf(r).length) <= REPAYMENTS_PER_REQUEST_MAX)
+})
+const nameParts = ({ parts = [] }: RepaymentWithRuling) =>
+  parts.map(({ note, amount }) => `借据 ${note} 项下 ${formatYuan(amount)} 元`).join('、')
 /**
  * Whether the judge can undo the ruling on this repayment from this list. A repayment that has a
  * `remark` was accepted as part of the judge's finding on a disputed issue, so it can be undone
@@ -59,7 +64,7 @@ const nameTypedRepayment = ({ may_be: typed }: RepaymentWithRuling) =>
 const declineAsSame = (repayment: RepaymentWithRuling) =>
   sendRepaymentRuling({
     act: 'decline',
-    keys: [repayment.key],
+    keys: keysOf(repayment),
     text: `该笔与已认定的${nameTypedRepayment(repayment)}为同一笔，不重复扣减`,
   })
 </script>
@@ -75,14 +80,14 @@ const declineAsSame = (repayment: RepaymentWithRuling) =>
             <template v-if="r.may_be">
               <el-button @click="declineAsSame(r)">是同一笔，只计一次</el-button>
               <el-button
-                @click="sendRepaymentRuling({ act: 'adopt', keys: [r.key], is_separate: true })"
+                @click="sendRepaymentRuling({ act: 'adopt', keys: keysOf(r), is_separate: true })"
                 >是两笔，均予采纳</el-button
               >
             </template>
             <el-button
               v-else
               type="primary"
-              @click="sendRepaymentRuling({ act: 'adopt', keys: [r.key] })"
+              @click="sendRepaymentRuling({ act: 'adopt', keys: keysOf(r) })"
               >采纳</el-button
             >
             <el-button :aria-expanded="decliningKey === r.key" @click="askReasonForDeclining(r.key)"
@@ -104,15 +109,16 @@ const declineAsSame = (repayment: RepaymentWithRuling) =>
           <b v-else>{{ RULINGS[r.ruling] }}</b>
           <el-button
             v-if="canFind && r.ruling === 'cancelled'"
-            @click="sendRepaymentRuling({ act: 'adopt', keys: [r.key] })"
+            @click="sendRepaymentRuling({ act: 'adopt', keys: keysOf(r) })"
             >仍予采纳</el-button
           >
           <el-button
             v-if="canUndoRepaymentRuling(r)"
-            @click="sendRepaymentRuling({ act: 'reopen', keys: [r.key] })"
+            @click="sendRepaymentRuling({ act: 'reopen', keys: keysOf(r) })"
             >重新认定</el-button
           >
         </div>
+        <p v-if="r.parts" class="note">其中{{ nameParts(r) }}。</p>
         <p v-if="r.may_be && r.ruling === 'open'" class="note">
           认定中另填有{{ nameTypedRepayment(r) }}，是否为同一笔？
         </p>
@@ -127,7 +133,7 @@ const declineAsSame = (repayment: RepaymentWithRuling) =>
         <form
           v-if="canFind && (r.ruling === 'open' || r.is_adopted_unasked) && decliningKey === r.key"
           class="fields"
-          @submit.prevent="sendRepaymentRuling({ act: 'decline', keys: [r.key], text: reason })"
+          @submit.prevent="sendRepaymentRuling({ act: 'decline', keys: keysOf(r), text: reason })"
         >
           <label class="wide"
             >不予采纳的理由<textarea v-model="reason" rows="2" maxlength="500" required />
@@ -142,11 +148,11 @@ const declineAsSame = (repayment: RepaymentWithRuling) =>
       </li>
     </ul>
     <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
-    <p v-if="canFind && openKeys.length" class="choices">
+    <p v-if="canFind && open.length" class="choices">
       <el-button
-        v-if="openKeys.length > 1"
-        @click="sendRepaymentRuling({ act: 'adopt', keys: openKeys })"
-        >采纳待认定的 {{ openKeys.length }} 笔</el-button
+        v-if="open.length > 1"
+        @click="sendRepaymentRuling({ act: 'adopt', keys: open.flatMap(keysOf) })"
+        >采纳待认定的 {{ open.length }} 笔</el-button
       >
       <span class="note">采纳的还款从欠款中扣减。全部认定后方可生成判决书草稿。</span>
     </p>

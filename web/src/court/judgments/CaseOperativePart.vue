@@ -84,11 +84,10 @@ const facts = computed(() => {
       '未到期本金',
       `${formatYuan(part.value.not_due)} 元，未计入合计，原告可在到期后另行主张`,
     ])
-  // An operative part has one total for each day, however many payments were made on it.
   for (const { on, amount } of part.value.repayments ?? [])
-    rows.push(['判项已扣除', `${longDate(on)}还款合计 ${formatYuan(amount)} 元`])
+    rows.push(['判项已扣除', `${longDate(on)}还款 ${formatYuan(amount)} 元`])
   for (const { on, amount } of part.value.declined ?? [])
-    rows.push(['判项未扣除', `${longDate(on)}还款合计 ${formatYuan(amount)} 元`])
+    rows.push(['判项未扣除', `${longDate(on)}还款 ${formatYuan(amount)} 元`])
   if (next) rows.unshift(['下一期', `${longDate(next.on)}前支付 ${formatYuan(next.amount)} 元`])
   if (!later) rows.push(['后续利息', '不再计息'])
   else {
