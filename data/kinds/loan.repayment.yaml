@@ -1,4 +1,4 @@
-# 存证类别：还款。银行放弃的金额记为渠道“减免”；冲正另记一条，金额与原来的相同，写明所冲正的流水号。
+# 存证类别：还款。银行放弃的金额记为渠道“减免”，法院划转的款项记为“法院执行款”；冲正另记一条，金额与原来的相同，写明所冲正的流水号。
 kind: loan.repayment
 label: 还款
 basis: contract
@@ -18,7 +18,7 @@ fields:
   - {name: balance, label: 余额, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: compound, label: 复利金额, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: unsplit, label: 未分本息部分, type: money, class: C2, mask: hidden, store: business, required: false}   # 以上四项之外、不知还的是哪一项的金额
-  - {name: channel, label: 还款渠道, type: enum, choices: [手机银行, 网上银行, 柜面, 自动扣款, 代偿, 减免], class: C1, mask: none, required: false}
+  - {name: channel, label: 还款渠道, type: enum, choices: [手机银行, 网上银行, 柜面, 自动扣款, 代偿, 减免, 法院执行款], class: C1, mask: none, required: false}
   - {name: transaction_no, label: 核心交易流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
   - {name: reverses, label: 所冲正的流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
   - {name: party.name, label: 还款人, type: text, max: 96, class: C2, mask: name, required: false}   # 不是借款人还的才写

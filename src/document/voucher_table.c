@@ -109,6 +109,7 @@ static enum gz_err add_remark(const struct voucher_writer *x, const struct vouch
     if (r->uncounted != NULL) return buf_add_all(out, r->uncounted, "\n");
     if (bytes_eq(channel, BYTES_LIT("减免"))) TRY(buf_add_str(out, "银行减免，不是实际付款\n"));
     if (bytes_eq(channel, BYTES_LIT("代偿"))) TRY(buf_add_str(out, "保证人代偿\n"));
+    if (bytes_eq(channel, BYTES_LIT("法院执行款"))) TRY(buf_add_str(out, "法院执行款\n"));
     if (reversed_by(x, r).n == 0) return GZ_OK;
     TRY(buf_add_str(out, "冲正流水号 "));
     TRY(fonts_add_text(x->w.fonts, reversed_by(x, r), out));

@@ -4,8 +4,10 @@
 
 #define MONEY_EXPECTED_ADVICE                                                                      \
     "请向法院领款，到账后登记回款，选择款项来源；不再有款项的，登记“解除执行措施”。"
-#define TELL_COURT_ADVICE "请提交履行情况说明，否则法院仍按原金额执行。"
-#define SALE_OPEN_ADVICE  "请向法院了解，并在“财产”中登记。"
+#define TELL_COURT_ADVICE     "请提交履行情况说明，否则法院仍按原金额执行。"
+#define COURT_MONEY_ADVICE    "请在“案件动态”中点击“确认执行款”，选择款项来源，核对法院划转的金额。"
+#define REVERSAL_SHOWN_ADVICE "请向法院提交冲正凭证并说明原因，提交后由复核人确认。"
+#define SALE_OPEN_ADVICE      "请向法院了解，并在“财产”中登记。"
 
 #define DAY_TASKS_OF_CHECKS(X)                                                                     \
     X(LACKING, "lacking", DAY_OFFICER, "件案件的贷款没有新的余额", "已结清的贷款不能继续起诉。",   \
@@ -26,6 +28,10 @@
       PLACE_DAYS, NULL, "款项待到账")                                                              \
     X(MONEY_EXPECTED, "money_expected", DAY_OFFICER, "件案件的执行措施应有款项到账",               \
       MONEY_EXPECTED_ADVICE, "登记执行款", "", "办理", PLACE_PROGRESS, NULL, "款项待到账")         \
+    X(COURT_MONEY, "court_money", DAY_OFFICER, "件案件的执行款已入账，待确认", COURT_MONEY_ADVICE, \
+      "确认", "", "办理", PLACE_PROGRESS, NULL, "执行款待确认")                                    \
+    X(REVERSAL_SHOWN, "reversal_shown", DAY_OFFICER, "件案件有已冲正的还款待法官认定",             \
+      REVERSAL_SHOWN_ADVICE, "办理", "", "办理", PLACE_DAYS, NULL, "冲正凭证")                     \
     X(SALE_OPEN, "sale_open", DAY_OFFICER, "件案件的拍卖结果或成交裁定待登记", SALE_OPEN_ADVICE,   \
       "登记", "", "办理", PLACE_DAYS, NULL, "拍卖待登记")                                          \
     X(OLD_PROPERTY, "old_property", DAY_OFFICER, "件案件有升级前的财产登记待核对",                 \

@@ -2,7 +2,10 @@
  * and the amount owed today. */
 #include "api/people/customer_app_loan_page.h"
 
+#include <string.h>
+
 #include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/loan_parties.h"
 #include "app/loan/loan_claim_calculation.h"
@@ -84,11 +87,10 @@ static void add_instalment_rows(const struct loan_calc_result     *calculation,
 }
 
 static enum gz_err add_loan_note_schedules_to_json(const struct loan_calc_result     *calculation,
-                                                   const struct loan_calc_result     *booked,
                                                    const struct payment_instructions *pay,
                                                    struct date today, json_t *loan)
 {
-    json_t *plan = json_array(), *payments = json_array();
+    json_t *plan = json_array();
     int64_t drawn = 0;
     bool    is_called = false;
     for (const struct loan_note *n = calculation->notes;
@@ -96,18 +98,45 @@ static enum gz_err add_loan_note_schedules_to_json(const struct loan_calc_result
         drawn += n->drawn;
         is_called |= n->accelerated_on <= days_since_1970_or_zero(today);
         add_instalment_rows(calculation, n, pay, today, plan);
-        const struct loan_note *whole = &booked->notes[n - calculation->notes];
-        for (size_t i = 0; i < whole->payments_n; i++) {
-            const struct loan_entry *e = whole->payments[i];
-            json_array_append_new(
-                payments, json_pack("{s:o, s:o, s:b}", "on", json_of_date(date_of_days(e->day)),
-                                    "sums", loan_sums_json(loan_sums_of_repayment(e)),
-                                    "is_remitted", loan_entry_text_is(e, LOAN_CHANNEL, "减免")));
-        }
     }
-    json_t *members = json_pack("{s:o, s:o, s:o, s:b}", "plan", plan, "payments", payments, "drawn",
+    json_t *members = json_pack("{s:o, s:o, s:b}", "plan", plan, "drawn",
                                 json_of_money(money_of_fen(drawn)), "is_called", is_called);
     return json_object_update_new(loan, members) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* Lists each payment once, with the sums of all its parts. */
+static enum gz_err add_payments_to_json(const struct loan_facts       *f,
+                                        const struct loan_calc_result *booked, json_t *loan)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    DEFER(json_unref) json_t           *list = json_array();
+    struct {
+        struct shown_payment {
+            const char              *key;
+            const struct loan_entry *first;
+            struct loan_sums         sums;
+        }     *all;
+        size_t n;
+    } payments = {0};
+    for (const struct loan_note *n = booked->notes; n < booked->notes + booked->notes_n; n++)
+        for (size_t i = 0; i < n->payments_n; i++) {
+            const struct loan_entry   *e = n->payments[i];
+            const struct shown_payment part = {whole_payment_key(f, booked, e, &pool), e,
+                                               loan_sums_of_repayment(e)};
+            struct shown_payment      *whole = NULL;
+            POOL_EACH(one, payments)
+                if (one->first->day == e->day && strcmp(one->key, part.key) == 0) whole = one;
+            if (whole != NULL) whole->sums = loan_sums_add(whole->sums, part.sums);
+            else POOL_APPEND(&pool, payments, &part);
+        }
+    TRY(pool_check_for_failed_allocation(&pool));
+    POOL_EACH(one, payments)
+        TRY(json_append(list,
+                        JSON_OBJECT_OF(PUT("on", date_of_days(one->first->day)),
+                                       PUT("sums", loan_sums_json(one->sums)),
+                                       PUT("is_remitted",
+                                           loan_entry_text_is(one->first, LOAN_CHANNEL, "减免")))));
+    return json_put(loan, "payments", json_incref(list));
 }
 
 /* Adds the amount that is overdue under the loan contract, unless a settlement plan or judgment
@@ -160,9 +189,9 @@ enum gz_err customer_app_get_loan(void *site, struct page_call *call, json_t **a
                              &claim));
     DEFER(json_unref) json_t *loan = json_pack("{s:o}", "contract", loan_contract_json(&p));
     if (p.facts.remainder != NULL) TRY(loan_claim_classify_records_by_loan_note(&p.facts, &booked));
-    TRY(add_loan_note_schedules_to_json(
-        &claim.calculation, p.facts.remainder != NULL ? &booked.calculation : &claim.calculation,
-        &p.payment_due, today, loan));
+    TRY(add_loan_note_schedules_to_json(&claim.calculation, &p.payment_due, today, loan));
+    TRY(add_payments_to_json(
+        &p.facts, p.facts.remainder != NULL ? &booked.calculation : &claim.calculation, loan));
     TRY(customer_app_add_amount_due(&p, loan));
     if (brief.is_up_to_date && brief.overdue_since.year != 0) TRY(add_overdue_sum(&p, ask, loan));
     if (brief.books_on.year != 0)

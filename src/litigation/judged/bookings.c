@@ -62,6 +62,58 @@ static const struct placement *newest_placement(const struct debt_start *start, 
     return NULL;
 }
 
+/* --- the parts of one payment ----------------------------------------------------------------- */
+
+static bool is_same_payment(const char *a, const char *b)
+{
+    return a != NULL && b != NULL && strcmp(a, b) == 0;
+}
+
+bool bookings_are_one_payment(struct booking a, struct booking b)
+{
+    return (is_same_payment(a.payment, b.payment) || bookings_are_same(a, b)) &&
+           (a.reversed_on == 0) == (b.reversed_on == 0);
+}
+
+bool bookings_are_one_line(const struct deducted_line *a, const struct deducted_line *b)
+{
+    return is_same_payment(a->payment, b->payment) || strcmp(a->key, b->key) == 0;
+}
+
+struct bookings bookings_join(struct bookings parts, struct memory_pool *pool)
+{
+    struct bookings payments = {0};
+    POOL_EACH(part, parts) {
+        struct booking *whole = NULL;
+        POOL_EACH(one, payments)
+            if (bookings_are_one_payment(*one, *part)) whole = one;
+        if (whole == NULL) {
+            POOL_APPEND(pool, payments, part);
+            continue;
+        }
+        whole->fen += part->fen;
+        whole->further_parts_n++;
+    }
+    return payments;
+}
+
+struct deducted_lines bookings_join_lines(struct deducted_lines parts, struct memory_pool *pool)
+{
+    struct deducted_lines lines = {0};
+    POOL_EACH(part, parts) {
+        struct deducted_line *whole = NULL;
+        POOL_EACH(one, lines)
+            if (is_same_payment(one->payment, part->payment)) whole = one;
+        if (whole == NULL) {
+            POOL_APPEND(pool, lines, part);
+            continue;
+        }
+        whole->fen += part->fen;
+        whole->open += part->open;
+    }
+    return lines;
+}
+
 /* --- linking bookings to lines ---------------------------------------------------------------- */
 
 /* Returns NULL if the books no longer have the booking with this day and amount. */
@@ -84,9 +136,11 @@ static void cover_line(struct deducted_line *line, struct placed_booking *b, int
 static void add_own_line(struct booking_places *places, const struct placement *p,
                          struct memory_pool *pool)
 {
-    const struct booking b = p->booking;
-    struct deducted_line line = {bookings_key(b, pool), b.day, b.fen, p->source, .open = b.fen};
-    cover_line(&line, find_booking(places, b), b.fen);
+    const struct booking   b = p->booking;
+    struct deducted_line   line = {bookings_key(b, pool), b.day, b.fen, p->source, .open = b.fen};
+    struct placed_booking *booked = find_booking(places, b);
+    if (booked != NULL) line.payment = booked->booking.payment;
+    cover_line(&line, booked, b.fen);
     POOL_APPEND(pool, places->lines, &line);
 }
 
@@ -111,22 +165,36 @@ static bool is_unanswered_on_day(const struct debt_start *start, const struct pl
            newest_placement(start, b->booking) == NULL;
 }
 
+static int64_t unanswered_fen_of_payment(const struct debt_start     *start,
+                                         const struct booking_places *places, struct booking part)
+{
+    int64_t sum = 0;
+    POOL_EACH(b, *places)
+        if (is_unanswered_on_day(start, b, part.day) && bookings_are_one_payment(b->booking, part))
+            sum += b->booking.fen;
+    return sum;
+}
+
 /* Books often divide one payment among notes, or into principal and interest. A standing booking
  * comes before a reversed one, which only shows that the line has lost its money. */
 static void link_by_day_and_amount(const struct debt_start *start, struct booking_places *places,
                                    struct deducted_line *line, bool of_reversed)
 {
-    const struct placed_booking *equal = NULL;
+    const struct placed_booking *equal = NULL, *whole = NULL;
     int64_t                      of_day = 0;
     POOL_EACH(b, *places) {
         if (is_reversed(b) != of_reversed || !is_unanswered_on_day(start, b, line->day)) continue;
         of_day += b->booking.fen;
         if (equal == NULL && b->booking.fen == line->open) equal = b;
+        if (whole == NULL && unanswered_fen_of_payment(start, places, b->booking) == line->open)
+            whole = b;
     }
-    if (equal == NULL && of_day != line->open) return;
+    if (whole == NULL && equal == NULL && of_day != line->open) return;
     POOL_EACH(b, *places) {
         if (is_reversed(b) != of_reversed || !is_unanswered_on_day(start, b, line->day)) continue;
-        if (equal == NULL || b == equal) cover_line(line, b, b->booking.fen);
+        if (whole != NULL ? bookings_are_one_payment(b->booking, whole->booking)
+                          : equal == NULL || b == equal)
+            cover_line(line, b, b->booking.fen);
     }
 }
 

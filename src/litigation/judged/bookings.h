@@ -4,12 +4,15 @@
 #pragma once
 #include "litigation/memory_pool.h"
 
-/* A payment as the books have it, after duplicates and transfers are matched. */
+/* A payment or a part of one as the books have it, after duplicates and transfers are matched. */
 struct booking {
     const char *record;
     int32_t     day;
     int64_t     fen;
     int32_t     reversed_on; /* 0: it stands */
+    /* The parts of one payment (payment_parts.h) share its key. Both are NULL if unknown. */
+    const char *payment, *payer;
+    size_t      further_parts_n; /* only bookings_join sets it */
 };
 struct bookings {
     struct booking *all;
@@ -26,6 +29,7 @@ struct deducted_line {
     /* bookings_place sets the other members. */
     int64_t          open; /* what no standing booking covers; 0 if a person has closed the line */
     int64_t          lost; /* the smallest of its bookings that no longer stands, or 0 */
+    const char      *payment; /* of the booking that has made the line, or NULL */
 };
 struct deducted_lines {
     struct deducted_line *all;
@@ -81,8 +85,8 @@ struct booking_places {
 
 /* The first of these rules that fits a booking applies:
  * 1. It is linked to a line that has room for it: in the sums.
- * 2. Nobody has answered, and it has an open line's day and open amount, alone or with the other
- *    such bookings of its day: in the sums.
+ * 2. Nobody has answered, and it has an open line's day and open amount, with the rest of its
+ *    payment, alone, or with the other such bookings of its day: in the sums.
  * 3. It was said not to be deducted: after the sums, or asked if another line has opened since.
  * 4. A line is open, or it is dated up to claimed_until: asked.
  * 5. It is dated after made_on, or the list is complete: after the sums.
@@ -92,6 +96,13 @@ struct booking_places {
  * sums. The result is in the pool, and is incomplete if that has failed. */
 struct booking_places bookings_place(const struct debt_start *start, struct bookings bookings,
                                      struct memory_pool *pool);
+
+/* Whether both belong to one payment, and both stand or both are reversed. */
+bool            bookings_are_one_payment(struct booking a, struct booking b);
+bool            bookings_are_one_line(const struct deducted_line *a, const struct deducted_line *b);
+/* These return a list in the pool with each payment once, under its first part's record or key. */
+struct bookings bookings_join(struct bookings parts, struct memory_pool *pool);
+struct deducted_lines bookings_join_lines(struct deducted_lines parts, struct memory_pool *pool);
 
 /* Whether the line is open by more than a yuan. */
 bool        bookings_may_take_line(const struct deducted_line *line);

@@ -41,7 +41,9 @@ static bool fits_round(const struct reported_payments *p, struct payment_pair at
     if (t->day - r->day > SAME_DAYS_BEFORE || t->is_sent_by_payer || r->is_sent_by_payer ||
         party_labels_differ(t->payer, r->payer))
         return false;
-    if (round == DOUBT_BY_DAYS || round == NUMBERED_BY_DAYS) return is_near && !t->is_in_kind;
+    const bool may_be_late = r->is_from_court && t->duplicate_amount == 0;
+    if (round == DOUBT_BY_DAYS || round == NUMBERED_BY_DAYS)
+        return (is_near || may_be_late) && !t->is_in_kind;
     /* The parts of a booking of property are answered one by one. */
     if ((t->paired_amount > 0 && !t->is_in_kind) || r->paired_amount > 0) return false;
     if (round == MATCH_BY_PARTS) return is_near;
@@ -57,11 +59,11 @@ static void pair_payments(const struct reported_payments *p, struct payment_pair
     if (both == 0) return;
     t->paired_amount += both;
     r->paired_amount += both;
+    if (p->shares != NULL) p->shares[pairing_of(p, at) - p->pairs] = both;
     if (round > (t->is_in_kind ? MATCH_BY_ANSWER : MATCH_BY_PARTS)) {
         *pairing_of(p, at) = PAIR_DOUBTFUL;
         return;
     }
-    if (r->duplicate_amount == 0) r->transfer_index = at.transfer;
     if (t->duplicate_amount == 0 && r->day < t->day) t->booked_day = r->day;
     t->duplicate_amount += both;
     r->duplicate_amount += both;

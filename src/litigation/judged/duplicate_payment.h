@@ -6,7 +6,8 @@
  * SAME_DAYS_BEFORE days before the transfer to SAME_DAYS_AFTER days after it, to which parts of one
  * day may add up. An equal amount after those days, or another amount within them, is doubtful, and
  * both count. So is any such pair with different numbers, since a transfer's number is typed.
- * Different payers mean different money, and so does money that the payer sent directly.
+ * A booking that is known to come from a court is doubtful at any time after a transfer that has
+ * none. Different payers mean different money, and so does money that the payer sent directly.
  * Amounts are fen, and days are counted since 1970. Pure. */
 #pragma once
 #include "base/bytes.h"
@@ -22,11 +23,11 @@ struct reported_payment {
     bool is_marked_separate; /* for a repayment: a person has said that it is no transfer at all */
     /* For a transfer of property: an equal amount is doubtful, and another one is other money. */
     bool is_in_kind;
+    bool is_from_court; /* for a repayment: the core system says so */
 
     int64_t duplicate_amount; /* output: how much of the amount was reported twice */
     int64_t paired_amount;    /* output: the same with the doubtful amounts */
     int32_t booked_day; /* output, for a transfer: the day of its first match if earlier, or 0 */
-    size_t  transfer_index; /* output, for a matched repayment: the index of its first transfer */
 };
 enum payment_pairing { PAIR_UNASKED, PAIR_SAID_SAME, PAIR_SAID_APART, PAIR_DOUBTFUL };
 struct reported_payments {
@@ -35,6 +36,7 @@ struct reported_payments {
     /* One item for each pair, at transfer * repayments_n + repayment. It has staff's answers, and
      * receives the doubts. */
     enum payment_pairing    *pairs;
+    int64_t                 *shares; /* output, or NULL: the fen that each pair has in common */
 };
 /* Whether only the payer himself can send money through this channel of a repayment. */
 bool duplicate_payment_is_direct_channel(const char *channel);

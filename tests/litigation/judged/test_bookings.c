@@ -7,7 +7,7 @@
 #include "litigation/judged/payment_story.h"
 
 #define STANDING(record, day, yuan) {record, day, .fen = (yuan) * 100}
-#define REVERSED(record, day, yuan) {record, day, (yuan) * 100, 200}
+#define REVERSED(record, day, yuan) {record, day, (yuan) * 100, .reversed_on = 200}
 #define LIST(type, ...) {(type[]){__VA_ARGS__}, sizeof((type[]){__VA_ARGS__}) / sizeof(type)}
 #define BOOKS(...)      ((struct bookings)LIST(struct booking, __VA_ARGS__))
 #define LINES(...)      ((struct deducted_lines)LIST(struct deducted_line, __VA_ARGS__))

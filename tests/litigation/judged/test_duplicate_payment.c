@@ -26,6 +26,11 @@ static void each_yuan_counts_once(void **)
         {"a car and as much", {SUM(100, 500, .is_in_kind = true)}, {SUM(101, 500)}, -1000},
         {"the amount before the day", {SUM(100, 500)}, {SUM(100, 70), SUM(120, 500)}, 570},
         {"another, later", {SUM(100, 500)}, {SUM(146, 450)}, 950},
+        {"a court's, later", {SUM(100, 500)}, {SUM(146, 450, .is_from_court = true)}, -950},
+        {"a court's next",
+         {SUM(100, 500)},
+         {SUM(101, 500), SUM(146, 450, .is_from_court = true)},
+         950},
         {"note by note", {SUM(100, 500)}, {SUM(101, 300), SUM(101, 200), SUM(102, 70)}, 570},
         {"two booked as one", {SUM(100, 500), SUM(110, 100)}, {SUM(111, 600)}, -1200},
         {"twice, once entered", {SUM(100, 500)}, {SUM(101, 500), SUM(131, 500)}, 1000},
@@ -75,7 +80,7 @@ static void each_yuan_counts_once(void **)
         int64_t              all = 0;
         enum payment_pairing pairs[LISTED * LISTED] = {0};
         duplicate_payments_find(
-            &(struct reported_payments){c.transfers, c.repayments, LISTED, LISTED, pairs});
+            &(struct reported_payments){c.transfers, c.repayments, LISTED, LISTED, .pairs = pairs});
         for (size_t k = 0; k < LISTED; k++)
             all +=
                 c.transfers[k].amount + c.repayments[k].amount - c.repayments[k].duplicate_amount;

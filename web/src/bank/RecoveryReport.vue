@@ -79,9 +79,12 @@ const title = computed(() => {
     total.unknown_cash && !total.all_cash
       ? '期间收回不详'
       : `期间收回${total.unknown_cash ? '至少' : ''} ${formatRecoveryFigure(total, 'all_cash')} 元`
+  const doubt = total.in_doubt
+    ? `，另有 ${formatRecoveryFigure(total, 'in_doubt')} 元可能重复，待核对`
+    : ''
   return total.unknown_cash && Number(total.book_fall) > 0
-    ? `${cash}，账面本金减少 ${formatRecoveryFigure(total, 'book_fall')} 元`
-    : cash
+    ? `${cash}${doubt}，账面本金减少 ${formatRecoveryFigure(total, 'book_fall')} 元`
+    : cash + doubt
 })
 const columnHeadersFor = (figures: RecoveryFigureKey[]) =>
   figures.map((figure) => ({ name: FIGURE_LABELS[figure] }))
@@ -90,6 +93,7 @@ const soFarColumns = computed(() =>
   withoutUnusedColumns(
     [
       'all_cash',
+      'in_doubt',
       'book_fall',
       'unknown_cash',
       'all_principal',
@@ -138,7 +142,7 @@ const tables = computed((): { name: string; says: string; figures: RecoveryFigur
     {
       name: '现金收回',
       says: `全部逾期贷款，按到账当日的状态分列${seen.value.book_fall ? '；账面本金减少按余额的日期统计，不含核销和转让，不与现金相加' : ''}`,
-      figures: [...CASH, ...withoutUnusedColumns(['book_fall', ...LEDGER], seen.value)],
+      figures: [...CASH, ...withoutUnusedColumns(['in_doubt', 'book_fall', ...LEDGER], seen.value)],
     },
     {
       name: '诉讼案件回款',

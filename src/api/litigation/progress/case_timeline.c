@@ -15,6 +15,7 @@
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/course/unknown_days.h"
 #include "app/litigation/history/debt/plan_status.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/settle/booked_payments.h"
 #include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/history/settle/suit_totals.h"
@@ -358,11 +359,16 @@ static json_t *links_to_repayment(const struct timeline *t, const char *record)
 
 static void add_receipt_row(struct timeline *t, const struct suit_recovered_payment *m)
 {
-    DEFER(buf_fini) struct buf     says = {0};
-    const struct received_payment *placed = booked_payments_find(t->suit, m->record);
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    const int64_t                    counted = payment_breakdown_total(m->parts);
+    const struct received_payment   *placed = booked_payments_find(t->suit, m->record);
+    if (m->payer[0] != 0) t->pool.has_failed |= buf_add_all(&says, "付款人", m->payer) != GZ_OK;
     /* The contract's split of such a payment might contradict the paper. */
     if (placed == NULL || (placed->place != PAYMENT_IN_PAPER && placed->place != PAYMENT_ASKED))
         t->pool.has_failed |= describe_split(m->parts, &says) != GZ_OK;
+    if (counted > 0 && m->in_doubt > 0)
+        t->pool.has_failed |= buf_add_str(&says, "；另有可能重复的 ") != GZ_OK ||
+                              money_add_grouped(money_of_fen(m->in_doubt), &says) != GZ_OK;
     const bool  is_for_fees = strcmp(m->way, COSTS_FROM_PAYER) == 0;
     const char *what = m->is_in_kind                           ? "以物抵债"
                        : strcmp(m->way, MONEY_FROM_COURT) == 0 ? "收到执行款"
@@ -373,7 +379,9 @@ static void add_receipt_row(struct timeline *t, const struct suit_recovered_paym
                PART_MONEY, m->on,
                .shown = JSON_OBJECT_OF(
                    PUT("key", m->record), PUT("what", what), PUT("says", buf_bytes(&says)),
-                   PUT("amount", money_of_fen(payment_breakdown_total(m->parts))),
+                   PUT("amount", money_of_fen(counted > 0 ? counted : m->in_doubt)),
+                   PUT_IF_ANY("parts", m->part_names),
+                   PUT_IF(counted == 0, "uncounted", "可能重复，暂不计入收回"),
                    PUT_IF_ANY("place", placed == NULL ? "" : payment_places_label(t->suit, placed)),
                    PUT_IF(m->is_in_kind, "uncounted", "不计入现金收回"),
                    PUT("acts", is_for_fees ? json_array() : links_to_repayment(t, m->record)))});
@@ -444,9 +452,11 @@ static struct dated_sum find_first_cash(const struct timeline *t, struct dated_s
  * the newest sheet has less than the rises and the receipts together. */
 static void add_money_rows(struct timeline *t)
 {
-    const struct earlier_cash earlier = suit_totals_earlier_cash(t->history, t->suit);
-    int64_t                   rest = earlier.fen;
-    POOL_EACH(m, t->suit->receipts) add_receipt_row(t, m);
+    const struct earlier_cash            earlier = suit_totals_earlier_cash(t->history, t->suit);
+    int64_t                              rest = earlier.fen;
+    const struct suit_recovered_payments payments =
+        whole_payments_join_receipts(t->suit, t->suit->receipts, &t->pool);
+    POOL_EACH(m, payments) add_receipt_row(t, m);
     POOL_EACH(rise, t->suit->totals.ledger.rises) {
         if (rise->amount == 0) continue;
         rest -= rise->amount;

@@ -44,6 +44,11 @@ static const struct discrepancy_question_wording {
           .says = "该差额不再计入欠款，也不计入收回，案件显示已结清。可在“案件动态”中撤销。",
           .fields = reason_fields}},
     [CHECK_MONEY_EXPECTED] = {"款项待到账", .advice = MONEY_EXPECTED_ADVICE},
+    [CHECK_COURT_MONEY] = {"执行款待确认", .advice = COURT_MONEY_ADVICE},
+    [CHECK_REVERSAL_SHOWN] = {"已冲正的还款待法官认定",
+                              REVERSAL_SHOWN_ADVICE,
+                              {"verify", .name = "确认已向法院说明", .says = "冲正凭证已提交法院。",
+                               .fields = reason_fields}},
     [CHECK_SALE_OPEN] = {"拍卖结果或成交裁定待登记", .advice = SALE_OPEN_ADVICE},
     [CHECK_OLD_PROPERTY] = {"升级前的财产登记待核对", "登记无误的，由复核人确认。", VERIFY_ACT},
     [CHECK_COURT_UNTOLD] = {"告知执行法院", .advice = TELL_COURT_ADVICE},
@@ -135,6 +140,12 @@ json_t *actions_to_resolve_discrepancy_json(const struct deadline_action_context
     if (entry == NULL && loan_history_suit_by_reference(o->loan->history, check->suit)->is_judged) {
         DEFER(json_unref) json_t     *to = json_sprintf("/suits/%s?view=course", check->suit);
         const struct ui_action_button link = {"course", .name = "查看判项和回款",
+                                              .link_path = json_string_value(to)};
+        json_array_append_new(acts, ui_action_button_json(&link));
+    }
+    if (check->kind == CHECK_REVERSAL_SHOWN && account_role_allows(o->who, ACT_SUIT_DRAFT)) {
+        DEFER(json_unref) json_t     *to = json_sprintf("/suits/%s?motion=evidence", check->suit);
+        const struct ui_action_button link = {"evidence", .name = "提交补充证据",
                                               .link_path = json_string_value(to)};
         json_array_append_new(acts, ui_action_button_json(&link));
     }

@@ -58,9 +58,9 @@ enum gz_err equal_repayment_find(const struct receipt_entry_context *c,
     DEFER(pool_fini) struct memory_pool  pool = {0};
     const struct suit_recovered_payments known = suit_of(c)->receipts;
     if (known.n == 0) return GZ_OK;
-    const struct reported_payments p = {&transfer,
-                                        pool_alloc(&pool, known.n * sizeof *p.repayments), 1,
-                                        known.n, pool_alloc(&pool, known.n * sizeof *p.pairs)};
+    const struct reported_payments p = {
+        &transfer, pool_alloc(&pool, known.n * sizeof *p.repayments), 1, known.n,
+        .pairs = pool_alloc(&pool, known.n * sizeof *p.pairs)};
     TRY(pool_check_for_failed_allocation(&pool));
     POOL_EACH(m, known) {
         const bool has_number = transfer.transaction_no.n > 0 &&

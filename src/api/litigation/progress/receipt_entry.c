@@ -133,7 +133,8 @@ static enum gz_err decode_receipt(const struct form *form, struct receipt *out)
 struct known_money {
     struct date on;
     int64_t     fen;
-    const char *number, *way;
+    const char *number;
+    bool        is_transfer; /* staff have entered it as a court's */
 };
 typedef bool (*money_test)(struct known_money known, const struct receipt *r);
 
@@ -143,7 +144,8 @@ static bool is_among_receipts(struct suit_recovered_payments list, money_test is
     POOL_EACH(m, list)
         if (!bytes_equal_c_string(r->corrected, m->record) &&
             is_same(
-                (struct known_money){m->on, payment_breakdown_total(m->parts), m->number, m->way},
+                (struct known_money){m->on, payment_breakdown_total(m->parts), m->number,
+                                     m->payment[0] == 0 && strcmp(m->way, MONEY_FROM_COURT) == 0},
                 r))
             return true;
     return false;
@@ -157,7 +159,10 @@ static bool is_known_money(const struct receipt_entry_context *c, money_test is_
     const struct suit_in_history *suit = loan_history_suit_by_reference(h, c->reference);
     POOL_EACH(m, suit->received_payments)
         if (!bytes_equal_c_string(r->corrected, m->record) &&
-            is_same((struct known_money){m->on, m->amount, m->transaction_no, m->channel}, r))
+            is_same((struct known_money){m->on, m->amount, m->transaction_no,
+                                         m->is_staff_entered_transfer &&
+                                             strcmp(m->channel, MONEY_FROM_COURT) == 0},
+                    r))
             return true;
     return is_among_receipts(suit->receipts, is_same, r) ||
            is_among_receipts(h->unsued_receipts, is_same, r);
@@ -167,7 +172,7 @@ static bool is_known_money(const struct receipt_entry_context *c, money_test is_
 static bool repeats_number_and_sum(struct known_money known, const struct receipt *r)
 {
     const bool is_transfer = bytes_equal_c_string(r->payer, RECEIPT_BY_COURT);
-    return (strcmp(known.way, MONEY_FROM_COURT) == 0) == is_transfer && r->voucher_no.n > 0 &&
+    return known.is_transfer == is_transfer && r->voucher_no.n > 0 &&
            id_numbers_match(r->voucher_no, bytes_str(known.number)) &&
            known.fen == r->paid.amount_fen;
 }

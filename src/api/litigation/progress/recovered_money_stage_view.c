@@ -3,6 +3,7 @@
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/history/debt/omitted_delay.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/history/settle/suit_totals.h"
 #include "api/litigation/progress/post_judgment_stage_views.h"
@@ -21,11 +22,20 @@ static json_t *payment_item_json(const struct received_payment *m, json_t *descr
                           PUT("acts", actions), PUT_IF(m->has_scan, "scan", m->record));
 }
 
-static bool is_doubtful(const struct received_payment *transfer, const char *repayment)
+static bool is_doubtful(const struct received_payment *transfer,
+                        const struct received_payment *repayment)
 {
     POOL_EACH(m, transfer->doubtful_repayments)
-        if (strcmp(m->record, repayment) == 0) return true;
+        if (whole_payment_has_both(m, repayment)) return true;
     return false;
+}
+
+/* Returns a new string with the payer and the parts of a booked payment, each after a comma. */
+static json_t *describe_booking(const struct received_payment *m)
+{
+    return json_sprintf("%s%s%s%s", m->payer[0] == 0 ? "" : "，付款人", m->payer,
+                        m->part_names == NULL ? "" : "，其中",
+                        m->part_names == NULL ? "" : m->part_names);
 }
 
 static void ask_whether_same_money(const struct post_judgment_context *o,
@@ -41,9 +51,13 @@ static void ask_whether_same_money(const struct post_judgment_context *o,
             json_pack("{s:s, s:s}", "record", m->record, "transfer", transfer->record);
         post_judgment_add_action_button(o, actions, answers[i], NULL);
     }
-    json_t *item = payment_item_json(
-        m, json_sprintf("该笔还款与上列%s是否为同一笔？暂按两笔计算。", transfer->channel),
-        actions);
+    DEFER(json_unref) json_t *booking = describe_booking(m);
+    json_t *item = payment_item_json(m,
+                                     json_sprintf("核心系统另记有该笔还款%s。与上列%s是否为同一笔？"
+                                                  "核对前，收回只计较大的金额。",
+                                                  booking == NULL ? "" : json_string_value(booking),
+                                                  transfer->channel),
+                                     actions);
     json_object_set_new(item, "key", json_sprintf("%s/%s", transfer->record, m->record));
     json_object_set_new(item, "is_counted_above", json_true());
     json_array_append_new(items, item);
@@ -52,7 +66,10 @@ static void ask_whether_same_money(const struct post_judgment_context *o,
 static void list_questions_and_answers(const struct post_judgment_context *o,
                                        const struct received_payment *transfer, json_t *items)
 {
-    POOL_EACH(m, transfer->doubtful_repayments) ask_whether_same_money(o, transfer, m, items);
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct received_payment_list  doubtful =
+        whole_payments_join(transfer->doubtful_repayments, &pool);
+    POOL_EACH(m, doubtful) ask_whether_same_money(o, transfer, m, items);
     POOL_EACH(e, o->suit.debt->suit->entries) {
         if (!e->is_in_force || strcmp(e->transfer_record, transfer->record) != 0) continue;
         json_t *actions = json_array();
@@ -70,8 +87,12 @@ static void list_repayments_duplicating_court_payout(const struct post_judgment_
                                                      const struct received_payment      *transfer,
                                                      json_t                             *items)
 {
-    POOL_EACH(share, transfer->matching_repayments) {
-        if (is_doubtful(transfer, share->record)) continue;
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct received_payment_list  matching =
+        whole_payments_join(transfer->matching_repayments, &pool);
+    POOL_EACH(share, matching) {
+        if (is_doubtful(transfer, share)) continue;
+        DEFER(json_unref) json_t     *booking = describe_booking(share);
         json_t                       *actions = json_array();
         const struct ui_action_button apart = {.key = "apart",
                                                .extra_body_fields =
@@ -80,7 +101,10 @@ static void list_repayments_duplicating_court_payout(const struct post_judgment_
                                                .says = "该笔还款为另行支付：两笔均从欠款中扣除。"};
         post_judgment_add_action_button(o, actions, apart, NULL);
         json_t *item =
-            payment_item_json(share, json_string("另有该笔还款记录，按同一笔款项计算"), actions);
+            payment_item_json(share,
+                              json_sprintf("另有该笔还款记录，按同一笔款项计算%s",
+                                           booking == NULL ? "" : json_string_value(booking)),
+                              actions);
         json_object_set_new(item, "is_counted_above", json_true());
         json_array_append_new(items, item);
     }
@@ -97,6 +121,19 @@ static void add_button_for_remainder(const struct post_judgment_context *o,
                                          .says = "仅适用于还款人付款时指定了用途的还款。"};
     post_judgment_add_action_button(o, actions, act,
                                     judgment_form_fields_json(define_reason_only_form, &o->suit));
+}
+
+static void offer_confirmation(const struct post_judgment_context *o,
+                               const struct received_payment *m, json_t *actions)
+{
+    if (!whole_payment_is_unconfirmed(o->suit.history, o->suit.debt->suit, m)) return;
+    POOL_EACH(transfer, o->suit.debt->received)
+        if (is_doubtful(transfer, m)) return;
+    const struct ui_action_button act = {
+        "court_money", .event = "transfer",
+        .extra_body_fields = json_pack("{s:s, s:s}", "way", MONEY_FROM_COURT, "booking", m->record),
+        .name = "确认执行款", .says = "确认后按法院划转的金额计算，核心系统的入账不另计。"};
+    post_judgment_add_action_button(o, actions, act, judgment_form_court_money_fields(&o->suit, m));
 }
 
 static void add_remainder_to_stage(const struct post_judgment_context *o,
@@ -134,11 +171,13 @@ static json_t *describe_share(const struct received_payment *m)
 /* Appends an item for each payment received, newest first. */
 static void add_received_payment_items(const struct post_judgment_context *o, json_t *items)
 {
+    DEFER(pool_fini) struct memory_pool pool = {0};
     const struct judgment_debt_summary *debt = o->suit.debt;
+    const struct received_payment_list  payments = whole_payments_join(debt->received, &pool);
     bool                                has_transfer = false;
     POOL_EACH(m, debt->received) has_transfer |= m->is_staff_entered_transfer;
-    for (size_t i = debt->received.n; i-- > 0;) {
-        const struct received_payment *m = &debt->received.all[i];
+    for (size_t i = payments.n; i-- > 0;) {
+        const struct received_payment *m = &payments.all[i];
         const char                    *place = payment_places_label(debt->suit, m);
         DEFER(json_unref) json_t *seized = sentence_with_date_json("，利息计至", m->seized_on, "");
         DEFER(json_unref) json_t *share = describe_share(m);
@@ -152,6 +191,7 @@ static void add_received_payment_items(const struct post_judgment_context *o, js
         if (m->not_duplicate_record[0] != 0 && has_transfer)
             post_judgment_add_button_to_revoke_entry(o, actions, "标记为同一笔执行款",
                                                      m->not_duplicate_record);
+        offer_confirmation(o, m, actions);
         add_button_for_remainder(o, m, actions);
         deduction_view_offer_correction(o, m, actions);
         json_array_append_new(items, payment_item_json(m, description, actions));
@@ -274,6 +314,7 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
     const struct judgment_debt_summary *debt = o->suit.debt;
     const struct optional_amount all_cash = suit_totals_all_cash(o->suit.history, debt->suit);
     const int64_t recovered = all_cash.is_known ? money_fen(all_cash.sum) : debt->recovered;
+    const int64_t in_doubt = whole_payments_in_doubt(debt->suit, o->suit.today);
     DEFER(json_unref) json_t *sum = sentence_with_yuan_json("已收回 ", recovered, "");
     if (debt->received.n == 0 && judgment_is_neither_final_nor_recorded(o)) return;
     if (debt->is_paid && debt->operative_part != NULL && debt->operative_part->is_stand_in &&
@@ -295,11 +336,13 @@ void post_judgment_fill_recovery_stage(const struct post_judgment_context *o,
     if (debt->calculated.stop != NULL)
         json_object_set_new(stage->json, "provisional_on",
                             json_of_date(debt->calculated.stop->since));
-    add_excess_to_stage(o, stage);
+    if (in_doubt == 0) add_excess_to_stage(o, stage);
     add_sentence_with_amount_to_stage(
         stage, "已执行完毕，按判项计算仍有 ", debt->calculated.shortfall,
         debt->is_paid ? "未到账，已经复核确认。此后到账的，仍请登记。"
                       : "未到账：到账后请登记；确实不会到账的，由复核人确认差额。");
+    add_sentence_with_amount_to_stage(stage, "另有 ", in_doubt,
+                                      "可能与执行款重复：核对前不计入收回，暂计的欠款已扣除该款。");
     add_sentence_with_amount_to_stage(stage, "另有减免 ", debt->suit->waived_fen, "，不属于回款。");
     add_sentence_with_amount_to_stage(stage, "另有以物抵债 ", debt->in_kind, "，不计入现金收回。");
     deduction_view_add_declined(o, stage);

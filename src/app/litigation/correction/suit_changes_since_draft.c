@@ -1,6 +1,7 @@
 #include "app/litigation/correction/suit_changes_since_draft.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "app/litigation/collected/load_robot_and_scan_data.h"
 #include "app/litigation/correction/balance_changes.h"
@@ -14,6 +15,7 @@
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/debt/plan_status.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/settings_shelf.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
@@ -284,11 +286,31 @@ static bool draft_claims_more_than_owed(const json_t *drafted_sums, const json_t
 
 /* --- listing the differences since the draft -------------------------------------------------- */
 
+/* Returns the sum of the new parts of the repayment's payment, or -1 if a newer part stands for it.
+ */
+static int64_t sum_new_parts(const struct loan_snapshot *now, size_t first_new,
+                             const struct loan_entry *e, struct memory_pool *pool)
+{
+    const struct loan_calc_result *a = &now->claim_today.calculation;
+    const char                    *key = whole_payment_key(&now->facts, a, e, pool);
+    int64_t                        sum = 0;
+    for (const struct loan_entry *part = a->entries + first_new; part < a->entries + a->entries_n;
+         part++) {
+        if (part->kind != e->kind || part->day != e->day || part->use != e->use ||
+            strcmp(whole_payment_key(&now->facts, a, part, pool), key) != 0)
+            continue;
+        if (part > e) return -1;
+        sum += loan_sums_total(loan_sums_of_repayment(part));
+    }
+    return sum;
+}
+
 static enum gz_err list_new_records_since_draft(const struct loan_snapshot *then,
                                                 const struct loan_snapshot *now,
                                                 struct suit_changes        *out)
 {
-    const struct loan_calc_result *a = &now->claim_today.calculation;
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct loan_calc_result      *a = &now->claim_today.calculation;
     for (size_t i = then->facts.rows.records_n; i < a->entries_n; i++) {
         const struct loan_entry     *e = &a->entries[i];
         const struct voucher_record *r = loan_claim_source_record_of_entry(&now->claim_today, e);
@@ -299,22 +321,24 @@ static enum gz_err list_new_records_since_draft(const struct loan_snapshot *then
         if (is_repayment_that_reduces_debt(e) &&
             (out->first_paid_on.year == 0 || e->day < date_to_days(out->first_paid_on)))
             out->first_paid_on = day;
-        if (json_array_size(out->records) == RECORDS_NAMED_MAX) json_array_remove(out->records, 0);
         if (bytes_starts(r->kind, BYTES_LIT("loan.repayment")))
             TRY(json_append(out->repayments, json_of_bytes(r->id)));
         if (json_array_size(out->repayments) > RECORDS_NAMED_MAX)
             json_array_remove(out->repayments, 0);
+        const int64_t paid = e->kind == LOAN_KIND_REPAYMENT
+                                 ? sum_new_parts(now, then->facts.rows.records_n, e, &pool)
+                                 : 0;
+        if (paid < 0) continue;
+        if (json_array_size(out->records) == RECORDS_NAMED_MAX) json_array_remove(out->records, 0);
         json_t *amount =
-            is_repayment_that_reduces_debt(e)
-                ? json_of_money(money_of_fen(loan_sums_total(loan_sums_of_repayment(e))))
-                : NULL;
+            is_repayment_that_reduces_debt(e) ? json_of_money(money_of_fen(paid)) : NULL;
         json_t *row =
             json_pack("{s:o, s:o, s:o, s:o, s:o, s:o*}", "id", json_of_bytes(r->id), "event",
                       json_of_bytes(r->event), "kind", json_of_bytes(r->kind), "record",
                       json_of_bytes(r->kind_label), "on", json_of_date(day), "amount", amount);
         TRY(json_append(out->records, row));
     }
-    return GZ_OK;
+    return pool_check_for_failed_allocation(&pool);
 }
 
 static enum gz_err add_row_to_document_text_changes(struct suit_changes *out, json_t *row)

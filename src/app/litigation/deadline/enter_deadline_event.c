@@ -677,6 +677,7 @@ enum gz_err confirm_manual_entry(struct deadline_action_request *x)
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_OPERATIVE_PART);
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_CLAIM_FELL);
     if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_OLD_PROPERTY);
+    if (c == NULL) c = find_discrepancy_awaiting_review(x, CHECK_REVERSAL_SHOWN);
     TRY(begin_entry_for_reviewer_decision(x, REVIEW_VERIFIED, c));
     return record_reviewer_decision(x, REVIEW_VERIFIED, c, "hand_entry_verified");
 }

@@ -6,6 +6,8 @@
 
 #include "app/litigation/draft/screen_for_adverse_evidence.h"
 #include "app/litigation/draft/evidence_cosigning_dates.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/suit_to_record_field_map.h"
 #include "app/loan/loan_claim_calculation.h"
@@ -14,6 +16,7 @@
 #include "app/verify/report_fixing.h"
 #include "base/heap_cleanup.h"
 #include "base/time.h"
+#include "base/wiped_buf.h"
 #include "host/json_object_builder.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -278,19 +281,46 @@ static enum gz_err add_drawdowns_to_timeline(const struct loan_facts *f, json_t 
     return GZ_OK;
 }
 
-/* A repayment that staff have taken back remains, with all of its sums corrected to zero. */
-static const struct voucher_record *find_last_repayment(const struct loan_facts *f)
+static bool is_counted_repayment(const struct loan_entry *e)
 {
-    static const char *const parts[] = {"principal", "interest", "penalty", "compound", "unsplit"};
-    const struct voucher_record *last = NULL;
-    LOAN_RECORD_EACH(r, f) {
-        struct money part;
-        if (!record_is_current_and_of_kind(f, r, "loan.repayment")) continue;
-        for (size_t i = 0; i < COUNT_OF(parts); i++)
-            if (voucher_amount(&f->rows, r, parts[i], &part) == GZ_OK && money_fen(part) != 0)
-                last = r;
+    return e->kind == LOAN_KIND_REPAYMENT && e->use == LOAN_USE_COUNTS;
+}
+
+/* A record states the balance of its own note, which is the loan's only if there is no other. */
+static enum gz_err add_last_payment_to_timeline(const struct loan_facts *f, json_t *list)
+{
+    static const char *const                 repaid[] = {"最近一次还款", "，剩余本金 "};
+    DEFER(loan_claim_fini) struct loan_claim c = {0};
+    DEFER(pool_fini) struct memory_pool      pool = {0};
+    DEFER(wiped_buf_fini) struct buf         says = {0};
+    const struct loan_calc_result           *a = &c.calculation;
+    const struct suit_repayment_filter       scope = {f, .calculation = a};
+    const struct suit_in_history             no_suit = {0};
+    const struct loan_entry                 *last = NULL;
+    struct received_payment_list             parts = {0};
+    const enum gz_err classified = loan_claim_classify_records_by_loan_note(f, &c);
+    if (classified != GZ_OK) return classified == GZ_MEMORY ? classified : GZ_OK;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
+        if (is_counted_repayment(e) && (last == NULL || e->day >= last->day)) last = e;
+    if (last == NULL) return GZ_OK;
+    const struct voucher_record *r = loan_claim_source_record_of_entry(&c, last);
+    if (a->notes_n <= 1) return add_timeline_event_with_amount(f, r, repaid, "balance", list);
+
+    const struct received_payment own =
+        received_payment_from_repayment(&scope, last, &no_suit, &pool);
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        if (!is_counted_repayment(e) || e->day != last->day) continue;
+        const struct received_payment m =
+            received_payment_from_repayment(&scope, e, &no_suit, &pool);
+        if (whole_payment_has_both(&m, &own)) POOL_APPEND(&pool, parts, &m);
     }
-    return last;
+    const struct received_payment *m = whole_payments_join(parts, &pool).all;
+    if (m == NULL || pool.has_failed) return GZ_MEMORY;
+    TRY(buf_add_all(&says, repaid[0], " "));
+    TRY(money_add_grouped(money_of_fen(m->amount), &says));
+    TRY(buf_add_all(&says, " 元", m->payer[0] == 0 ? "" : "，付款人", m->payer));
+    if (m->part_names != NULL) TRY(buf_add_all(&says, "，其中", m->part_names));
+    return add_timeline_event(list, loan_field_value(f, r, "occurred_at"), "", &says);
 }
 
 enum gz_err suit_loan_timeline_json(const struct loan_facts *f, const json_t *suit, json_t **out)
@@ -299,10 +329,9 @@ enum gz_err suit_loan_timeline_json(const struct loan_facts *f, const json_t *su
     DEFER(buf_fini) struct buf missed = {0};
     const struct bytes         since = json_member_bytes(suit, "overdue_since");
     static const char *const   agreed[] = {"签订借款合同", "，"};
-    static const char *const   repaid[] = {"最近一次还款", "，剩余本金 "};
     TRY(add_timeline_event_with_amount(f, loan_first_contract(f), agreed, "amount", list));
     TRY(add_drawdowns_to_timeline(f, list));
-    TRY(add_timeline_event_with_amount(f, find_last_repayment(f), repaid, "balance", list));
+    TRY(add_last_payment_to_timeline(f, list));
     TRY(add_notices_to_timeline(f, list));
     TRY(buf_add_str(&missed, "自该日起未按期还款"));
     if (since.n > 0) TRY(add_timeline_event(list, since, "warn", &missed));

@@ -5,7 +5,9 @@
 #include "app/litigation/history/build/loan_history.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/debt/loan_debt.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/debt/omitted_delay.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/conflicting_borrowers.h"
@@ -21,26 +23,35 @@ static struct date next_calendar_day(struct date day)
 
 /* --- calculating what a defendant owes under the loan contract -------------------------------- */
 
-/* Adds the repayments on the suit's loan notes from the date `from` on, sorted by date. */
-static void add_repayments_to_json(const struct loan_calc_result *a, const json_t *suit,
-                                   struct date from, json_t *list)
+/* Returns a new array with each payment once, or NULL. */
+static json_t *payments_json(struct received_payment_list parts)
 {
-    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
-        if (e->kind != LOAN_KIND_REPAYMENT || e->use != LOAN_USE_COUNTS || e->note == NULL ||
-            e->day < date_to_days(from) || !suit_claims_loan_note(suit, e->note->no))
-            continue;
-        const int64_t amount = loan_sums_total(loan_sums_of_repayment(e));
-        json_t       *on = json_of_date(date_of_days(e->day));
-        size_t        place = json_array_size(list);
-        while (place > 0 && on != NULL &&
-               strcmp(json_member_str(json_array_get(list, place - 1), "on"),
-                      json_string_value(on)) > 0)
-            place--;
-        json_array_insert_new(list, place,
-                              json_pack("{s:o, s:o, s:b}", "on", on, "amount",
-                                        json_of_money(money_of_fen(amount)), "is_remitted",
-                                        loan_entry_text_is(e, LOAN_CHANNEL, "减免")));
-    }
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    DEFER(json_unref) json_t           *list = json_array();
+    const struct received_payment_list  payments = whole_payments_join(parts, &pool);
+    POOL_EACH(m, payments)
+        if (m->amount > 0)
+            json_array_append_new(
+                list, JSON_OBJECT_OF(PUT("on", m->on), PUT("amount", money_of_fen(m->amount)),
+                                     PUT("is_remitted", (bool)(strcmp(m->channel, "减免") == 0)),
+                                     PUT_IF(m->is_in_kind, "is_in_kind", json_true())));
+    return pool.has_failed ? NULL : json_incref(list);
+}
+
+/* Lists the repayments on the suit's loan notes from the date `from` on, sorted by date. */
+static json_t *repayments_json(const struct loan_as_seen_by_debtor *view,
+                               const struct loan_calc_result *a, struct date from)
+{
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct suit_repayment_filter  scope = {view->facts, .calculation = a};
+    const struct suit_in_history       *none = loan_history_suit_by_reference(view->history, "");
+    struct received_payment_list        parts = {0};
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
+        if (e->kind == LOAN_KIND_REPAYMENT && e->use == LOAN_USE_COUNTS && e->note != NULL &&
+            e->day >= date_to_days(from) && suit_claims_loan_note(view->served->suit, e->note->no))
+            received_payment_list_insert(
+                &parts, received_payment_from_repayment(&scope, e, none, &pool), &pool);
+    return pool.has_failed ? NULL : payments_json(parts);
 }
 
 static bool is_claim_pending(const struct defendant_case_status *status)
@@ -65,8 +76,7 @@ static enum gz_err add_contract_debt_to_json(const struct litigation_context    
     if (view->person->has_no_record || loan_has_conflicting_borrowers(f)) return GZ_OK;
     TRY(date_decode(json_member_bytes(json_object_get(s->suit, "claim"), "cutoff"), &cutoff));
     TRY(loan_claim_calculate(f, terms, next_calendar_day(today), &records));
-    add_repayments_to_json(&records.calculation, s->suit, cutoff,
-                           json_object_get(debt, "payments"));
+    TRY(json_put(debt, "payments", repayments_json(view, &records.calculation, cutoff)));
     if (!is_claim_pending(&s->party_status)) return GZ_OK;
     TRY(customer_loan_summary_as_of_today(f, terms, today, &loan));
     TRY(loan_history_build_from_records(l, f, next_calendar_day(today), &tomorrow));
@@ -114,18 +124,6 @@ static bool is_enforced_in_full(const struct defendant_case_status *status)
     return status->stage == PARTY_ENFORCEMENT_ENDED && status->entry->result == RESULT_PAID;
 }
 
-static json_t *received_payments_json(const struct judgment_debt_summary *judged)
-{
-    json_t *list = json_array();
-    POOL_EACH(m, judged->received)
-        if (m->amount > 0)
-            json_array_append_new(
-                list, JSON_OBJECT_OF(PUT("on", m->on), PUT("amount", money_of_fen(m->amount)),
-                                     PUT("is_remitted", json_false()),
-                                     PUT_IF(m->is_in_kind, "is_in_kind", json_true())));
-    return list;
-}
-
 /* Returns true if this defendant owes something other than the total debt: the defendant has paid
  * up to a liability cap, the cap covers principal only, or the defendant's bankruptcy stopped
  * interest earlier than for the other debtors. */
@@ -170,7 +168,7 @@ enum gz_err defendant_debt_set_judgment_fields(const struct defendant_judgment_d
                money_of_fen(now->suit->waived_fen)));
     json_t *members =
         JSON_OBJECT_OF(PUT("judged", judged),
-                       PUT("payments", is_freed ? json_array() : received_payments_json(now)));
+                       PUT("payments", is_freed ? json_array() : payments_json(now->received)));
     if (json_object_update_new(debt, members) != 0) return GZ_CORRUPT;
     if (is_freed || now->calculated.stop != NULL || now->calculated.is_enforced_with_shortfall ||
         is_enforced_in_full(status) || defendant_debt_differs_from_total(now, debtor))

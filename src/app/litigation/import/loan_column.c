@@ -245,7 +245,8 @@ static const struct sheet_column repayments[REPAID_COLUMNS] = {
     [REPAID_WAY] = {"way", "还款类型", FIELD_TEXT, 0, "还款", "交易类型 还款渠道 业务类型",
         .words = SHEET_WORDS(
             {"", "还款 正常还款 提前还款 逾期还款 部分还款 柜面 自动扣款 手机银行 网上银行"},
-            {"代偿", "代偿 保证人代偿"}, {"减免", "减免"}, {REPAID_REVERSAL, "冲正"})},
+            {"代偿", "代偿 保证人代偿"}, {"减免", "减免"},
+            {"法院执行款", "法院执行款 执行款 法院划转 法院扣划"}, {REPAID_REVERSAL, "冲正"})},
     [REPAID_REVERSES] = {"reverses", "所冲正的流水号", FIELD_TEXT, 0, NULL,
         "冲正流水号 原流水号 原交易流水号", .max = 40},
     [REPAID_PAYER] = {"payer", "还款人", FIELD_TEXT, 0, NULL, "付款人 代偿人", .max = 96},

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/settle/booked_payments.h"
 #include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/history/state/upgrade_mark.h"
@@ -26,11 +27,20 @@ static struct deduction_question question_about(struct placed_start placed, stru
                                                 bool may_review, struct memory_pool *pool)
 {
     struct deduction_question q = {placed, .record = ""};
-    POOL_EACH(b, asked)
-        if (b->day <= placed.reviewed_until && !may_review) q.left_to_reviewer++;
-        else if (q.asked.n < ASKED_MAX) POOL_APPEND(pool, q.asked, b);
+    const struct bookings     payments = bookings_join(asked, pool);
+    POOL_EACH(whole, payments) {
+        if (whole->day <= placed.reviewed_until && !may_review) {
+            q.left_to_reviewer++;
+            continue;
+        }
+        if (q.asked.n > 0 && q.asked_parts.n + whole->further_parts_n >= ASKED_MAX) continue;
+        POOL_APPEND(pool, q.asked, whole);
+        POOL_EACH(b, asked)
+            if (bookings_are_one_payment(*b, *whole)) POOL_APPEND(pool, q.asked_parts, b);
+    }
     POOL_EACH(line, placed.places.lines)
-        if (bookings_may_take_line(line)) POOL_APPEND(pool, q.open, line);
+        if (bookings_may_take_line(line)) POOL_APPEND(pool, q.open_parts, line);
+    q.open = bookings_join_lines(q.open_parts, pool);
     return q;
 }
 
@@ -71,9 +81,12 @@ struct deduction_question deduction_question_of_case(const struct decided_suit_c
         return (struct deduction_question){.record = ""};
     const struct placed_start *placed = &suit->built->places->newest;
     if (payment[0] == 0) asked = payment_places_asked(placed, pool);
-    POOL_EACH(b, suit->built->places->books.all)
-        if (m != NULL && strcmp(b->record, payment) == 0 && deduction_question_may_correct(suit, m))
+    POOL_EACH(b, suit->built->places->books.all) {
+        const struct received_payment *part = booked_payments_find(suit, b->record);
+        if (m != NULL && part != NULL && whole_payment_has_both(m, part) &&
+            part->place == m->place && deduction_question_may_correct(suit, part))
             POOL_APPEND(pool, asked, b);
+    }
     struct deduction_question q =
         question_about(*placed, asked, account_role_allows(who, ACT_SUIT_CONFIRM), pool);
     q.record = suit->built->places->entry->record;
@@ -283,7 +296,9 @@ static struct placement placement_of_answer(const struct deduction_question *q, 
                                                                        : ANSWER_IS_LINE};
     const bool       is_about_all = p.answer == ANSWER_NOT_DEDUCTED || strcmp(code, ALL_LINES) == 0;
     POOL_EACH(line, q->open)
-        if (is_about_all || strcmp(code, line->key) == 0) POOL_APPEND(pool, p.lines, &line->key);
+        POOL_EACH(part, q->open_parts)
+            if ((is_about_all || strcmp(code, line->key) == 0) && bookings_are_one_line(line, part))
+                POOL_APPEND(pool, p.lines, &part->key);
     POOL_EACH(line, said->lines)
         if (p.answer == ANSWER_NOT_DEDUCTED) POOL_APPEND(pool, p.lines, &line->key);
     return p;
@@ -294,11 +309,11 @@ static enum gz_err check_room_of_lines(const struct deduction_question *q,
                                        struct buf *why)
 {
     struct debt_start open = {.placements = said->placements};
-    POOL_EACH(line, q->open) {
+    POOL_EACH(line, q->open_parts) {
         const struct deducted_line rest = {line->key, line->day, .fen = line->open};
         POOL_APPEND(pool, open.lines, &rest);
     }
-    const struct booking_places places = bookings_place(&open, q->asked, pool);
+    const struct booking_places places = bookings_place(&open, q->asked_parts, pool);
     for (size_t i = 0; i < places.n && i < said->placements.n; i++)
         if (said->placements.all[i].answer == ANSWER_IS_LINE &&
             places.all[i].place != BOOKING_IN_SUMS)
@@ -319,10 +334,13 @@ enum gz_err deduction_question_read(const struct deduction_question *q, const js
         return refuse(why, GZ_CONFLICT, CHANGED);
     TRY(read_lines(q, json_object_get(form.values, "unlisted"), pool, said, why));
     POOL_EACH(b, q->asked) {
-        const char            *own = chosen_in(&form, key_of_payment(q, b).text);
-        const char            *code = own[0] != 0 ? own : chosen_in(&form, "deduction");
-        const struct placement p = placement_of_answer(q, *b, code, said, pool);
-        POOL_APPEND(pool, said->placements, &p);
+        const char *own = chosen_in(&form, key_of_payment(q, b).text);
+        const char *code = own[0] != 0 ? own : chosen_in(&form, "deduction");
+        POOL_EACH(part, q->asked_parts) {
+            if (!bookings_are_one_payment(*part, *b)) continue;
+            const struct placement p = placement_of_answer(q, *part, code, said, pool);
+            POOL_APPEND(pool, said->placements, &p);
+        }
     }
     TRY(pool_check_for_failed_allocation(pool));
     return check_room_of_lines(q, said, pool, why);
@@ -400,9 +418,12 @@ enum gz_err deduction_question_close_line(struct judgment_entry_request *x)
     DEFER(json_unref) json_t           *entry = NULL;
     const struct deduction_question q = deduction_question_of_case(&x->suit, x->by.who, "", &pool);
     TRY(read_judgment_entry_form(x, define_reason_only_form, &entry));
-    POOL_EACH(line, q.open)
-        if (judgment_request_names(x, "line", line->key))
-            return store_answer(x, &(struct debt_start){.closed = {&line->key, 1}}, entry,
-                                "确认还款不再入账");
-    return refuse(x->why, GZ_CONFLICT, CHANGED);
+    struct debt_start said = {0};
+    POOL_EACH(named, q.open_parts)
+        POOL_EACH(part, q.open_parts)
+            if (judgment_request_names(x, "line", named->key) && bookings_are_one_line(named, part))
+                POOL_APPEND(&pool, said.closed, &part->key);
+    TRY(pool_check_for_failed_allocation(&pool));
+    return said.closed.n == 0 ? refuse(x->why, GZ_CONFLICT, CHANGED)
+                              : store_answer(x, &said, entry, "确认还款不再入账");
 }

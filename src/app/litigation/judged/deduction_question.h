@@ -9,9 +9,10 @@
 struct deduction_question {
     struct placed_start   placed;
     const char           *record; /* of the part or balance; "" while the part is being entered */
-    struct bookings       asked;  /* those that this person answers */
+    /* The payments that this person answers for, and the open lines, each with all its parts. */
+    struct bookings       asked, asked_parts;
+    struct deducted_lines open, open_parts;
     size_t                left_to_reviewer;
-    struct deducted_lines open;
     bool                  asks_for_lines; /* whether the paper deducts money that is not listed */
 };
 static inline bool deduction_question_is_empty(const struct deduction_question *q)

@@ -14,6 +14,7 @@
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/views/suit_papers.h"
 #include "app/litigation/judged/officer_form.h"
 #include "app/litigation/judged/parse_operative_part_form.h"
@@ -360,11 +361,27 @@ static enum gz_err store_payment(struct judgment_entry_request *x, json_t *entry
         event != NULL ? &source : next);
 }
 
+/* A court's money that the core system has booked becomes a transfer once staff confirm it. */
+static enum gz_err link_transfer_to_booking(const struct judgment_entry_request *x, json_t *entry)
+{
+    if (judgment_request_names(x, "booking", "")) return GZ_OK;
+    POOL_EACH(m, x->suit.debt->received) {
+        if (!judgment_request_names(x, "booking", m->record) ||
+            !whole_payment_is_unconfirmed(x->suit.history, x->suit.debt->suit, m))
+            continue;
+        TRY(json_put(entry, "way", json_string(MONEY_FROM_COURT)));
+        TRY(json_put(entry, "voucher_no", json_string(m->transaction_no)));
+        return json_put(entry, "about", json_string(m->payment));
+    }
+    return refuse(x->why, GZ_CONFLICT, "该笔执行款已由他人确认，或入账已有变更：请刷新页面");
+}
+
 enum gz_err enter_received_enforcement_money(struct judgment_entry_request *x)
 {
     DEFER(json_unref) json_t *entry = NULL;
     TRY(read_judgment_entry_form(x, define_money_received_form, &entry));
     TRY(link_value_to_measure(x, entry));
+    TRY(link_transfer_to_booking(x, entry));
     return store_payment(x, entry, NULL, NULL);
 }
 
@@ -405,20 +422,32 @@ enum gz_err correct_received_enforcement_money(struct judgment_entry_request *x,
         &(struct manual_loan_record){x->loan_id, JUDGMENT_KIND, .fields = revocation});
 }
 
+/* Returns a new entry about the whole payment to which the request's `record` belongs, or NULL if
+ * `parts` lacks that record. */
+static json_t *entry_about_payment(const struct judgment_entry_request *x,
+                                   struct received_payment_list         parts)
+{
+    POOL_EACH(m, parts) {
+        if (!judgment_request_names(x, "record", m->record)) continue;
+        int64_t sum = 0;
+        POOL_EACH(part, parts) sum += whole_payment_has_both(m, part) ? part->amount : 0;
+        return JSON_OBJECT_OF(PUT("about", m->payment), PUT("voucher_no", m->transaction_no),
+                              PUT("day", m->on), PUT("amount", money_of_fen(sum)));
+    }
+    return NULL;
+}
+
 static enum gz_err answer_doubt(struct judgment_entry_request          *x,
                                 struct judgment_record_and_audit_labels labels)
 {
-    POOL_EACH(transfer, x->suit.debt->received)
-        POOL_EACH(m, transfer->doubtful_repayments) {
-            if (!judgment_request_names(x, "record", m->record) ||
-                !(judgment_request_names(x, "transfer", transfer->record) ||
-                  judgment_request_names(x, "transfer", "")))
-                continue;
-            DEFER(json_unref) json_t *entry = json_pack(
-                "{s:s, s:s, s:o, s:o}", "about", m->record, "transfer", transfer->record, "day",
-                json_of_date(m->on), "amount", json_of_money(money_of_fen(m->amount)));
-            return entry == NULL ? GZ_MEMORY : store_judgment_record(x, entry, labels);
-        }
+    POOL_EACH(transfer, x->suit.debt->received) {
+        DEFER(json_unref) json_t *entry = entry_about_payment(x, transfer->doubtful_repayments);
+        if (entry == NULL || !(judgment_request_names(x, "transfer", transfer->record) ||
+                               judgment_request_names(x, "transfer", "")))
+            continue;
+        TRY(json_put(entry, "transfer", json_string(transfer->record)));
+        return store_judgment_record(x, entry, labels);
+    }
     return refuse(x->why, GZ_CONFLICT, "该笔还款无须核对，或已由他人核对：请刷新页面");
 }
 
@@ -432,14 +461,17 @@ enum gz_err mark_repayment_not_duplicate(struct judgment_entry_request *x)
 {
     const struct judgment_record_and_audit_labels labels = {"apart", "还款不是执行款",
                                                             "repayment_set_apart", x};
-    POOL_EACH(m, x->suit.debt->received)
-        POOL_EACH(booked, m->matching_repayments) {
-            if (!judgment_request_names(x, "record", booked->record) ||
-                !judgment_request_names(x, "transfer", ""))
-                continue;
-            DEFER(json_unref) json_t *entry = json_pack("{s:s}", "about", booked->record);
-            return store_judgment_record(x, entry, labels);
-        }
+    POOL_EACH(m, x->suit.debt->received) {
+        DEFER(json_unref) json_t *entry = entry_about_payment(x, m->matching_repayments);
+        if (entry == NULL || !judgment_request_names(x, "transfer", "")) continue;
+        /* A court's money differs only from this transfer, and can still be confirmed as another.
+         */
+        POOL_EACH(booked, m->matching_repayments)
+            if (judgment_request_names(x, "record", booked->record) &&
+                strcmp(booked->channel, MONEY_FROM_COURT) == 0)
+                TRY(json_put(entry, "transfer", json_string(m->record)));
+        return store_judgment_record(x, entry, labels);
+    }
     return answer_doubt(x, labels);
 }
 
@@ -458,9 +490,8 @@ enum gz_err enter_repayment_for_remainder(struct judgment_entry_request *x)
         if (!judgment_request_names(x, "record", m->record) ||
             !may_enter_repayment_for_remainder(x->suit.debt->suit, m))
             continue;
-        TRY(json_put(entry, "about", json_string(m->record)));
-        TRY(json_put(entry, "day", json_of_date(m->on)));
-        TRY(json_put(entry, "amount", json_of_money(money_of_fen(m->amount))));
+        if (json_object_update_new(entry, entry_about_payment(x, x->suit.debt->received)) != 0)
+            return GZ_MEMORY;
         return store_judgment_record(
             x, entry,
             (struct judgment_record_and_audit_labels){"for_remainder", "还款人指定归还未判决部分",

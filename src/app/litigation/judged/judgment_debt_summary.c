@@ -9,6 +9,7 @@
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/state/case_property.h"
 #include "app/litigation/history/views/suit_papers.h"
 #include "app/litigation/judged/enforcement_requests.h"
@@ -357,6 +358,7 @@ enum gz_err judgment_debt_summary_read(const struct litigation_context *l, struc
             *(m->is_in_kind ? &out->in_kind : &out->recovered) += m->amount;
         out->received.n++;
     }
+    out->recovered -= whole_payments_in_doubt(out->suit, day);
     if (out->suit->part != NULL) return set_debt_from_operative_part(history, out->suit->part, out);
     const bool may_be_agreed = j.document_kind != DECIDED_BY_JUDGMENT || j.is_decided_on_appeal;
     return may_be_agreed

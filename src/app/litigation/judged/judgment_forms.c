@@ -1,5 +1,7 @@
 #include "app/litigation/judged/judgment_forms.h"
 
+#include <string.h>
+
 #include "app/litigation/deadline/property_pick.h"
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/course/case_members.h"
@@ -78,6 +80,29 @@ void define_money_received_form(struct form *form, const struct decided_suit_con
                               .hint = "已入账的请填写，以准确对应该笔款项。"),
                         "");
     form_declare_and_read_field(form, &proof_field, NULL);
+}
+
+json_t *judgment_form_court_money_fields(const struct decided_suit_context *s,
+                                         const struct received_payment     *booked)
+{
+    DEFER(form_fini) struct form form = {0};
+    char                         sum[MONEY_TEXT_SIZE];
+    json_t                      *names = debtor_names(s);
+    const char                  *payer = "";
+    JSON_EACH(name, names)
+        if (strcmp(json_string_value(name), booked->payer) == 0) payer = booked->payer;
+    add_prefilled_field(&form, FIELD("on", "到账日", .type = TYPED_DAY),
+                        iso_date_text_of(booked->on).text);
+    add_prefilled_field(&form,
+                        FIELD("amount", "法院划转的金额", SUM,
+                              .hint = "按法院的凭证填写。含加倍利息或诉讼费的，可能多于入账金额。"),
+                        money_encode(money_of_fen(booked->amount), sum));
+    payment_source_declare_fields(
+        &form, (struct payment_source_form){s->history, s->today, .kinds = PICK_SOURCES});
+    add_prefilled_choice(&form, FIELD("party", "付款人", OPTIONAL), payer, names);
+    if (shared_case_of_suit(s->history, s->reference) != NULL) add_division_field(&form);
+    form_declare_and_read_field(&form, &proof_field, NULL);
+    return json_incref(form.fields);
 }
 
 void define_value_in_kind_form(struct form *form, const struct decided_suit_context *s)

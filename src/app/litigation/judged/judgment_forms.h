@@ -37,6 +37,10 @@ typedef void judgment_form_builder(struct form *form, const struct decided_suit_
  * web UI. */
 json_t     *judgment_form_fields_json(judgment_form_builder             *define_fields,
                                       const struct decided_suit_context *s);
+/* Returns the fields for confirming a court's booked money. They are among those of
+ * define_money_received_form, which reads the answers. */
+json_t     *judgment_form_court_money_fields(const struct decided_suit_context *s,
+                                             const struct received_payment     *booked);
 /* Validates the submitted form and sets each value in `entry`. GZ_MALFORMED: *why names every
  * invalid field. */
 enum gz_err judgment_form_read(judgment_form_builder             *define_fields,

@@ -4,6 +4,7 @@
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/judged/enforcement_requests.h"
 #include "base/wiped_buf.h"
 #include "document/page_text.h"
@@ -33,7 +34,11 @@ static enum gz_err write_received_payment(struct writing *w, const struct receiv
     else if (m->other_contract != NULL) TRY(buf_add_str(&text, "，登记在同案另一笔贷款"));
     else if (in_books > 0) TRY(append_prefixed_yuan("，账面已记", in_books, &text));
     else TRY(buf_add_str(&text, m->is_staff_entered_transfer ? "，账面未记" : "，账面已记"));
-    TRY(buf_add_all(&text, "\n证据编号 ", m->record));
+    if (m->part_names != NULL) {
+        TRY(buf_add_str(&text, "，其中"));
+        TRY(append_user_text_for_pdf_table_cell(w->fonts, bytes_str(m->part_names), &text));
+    }
+    TRY(buf_add_all(&text, "\n证据编号 ", m->record, m->part_names != NULL ? " 等" : ""));
     return write_value(w, iso_date_text_of(m->on).text, buf_bytes(&text), PAGE_BODY);
 }
 
@@ -41,8 +46,13 @@ static enum gz_err print_recovered_payments_of_suit(struct writing              
                                                     const struct suit_in_history *suit,
                                                     struct date                   today)
 {
-    DEFER(buf_fini) struct buf number = {0};
-    int64_t                    sum = 0, in_kind = 0;
+    DEFER(buf_fini) struct buf          number = {0};
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct received_payment_list  payments =
+        whole_payments_join(suit->received_payments, &pool);
+    const int64_t in_doubt = whole_payments_in_doubt(suit, today);
+    int64_t       sum = -in_doubt, in_kind = 0;
+    TRY(pool_check_for_failed_allocation(&pool));
     TRY(write_heading(w, "起诉后的回款"));
     TRY(write_paragraph(
         w, PAGE_BODY,
@@ -50,12 +60,13 @@ static enum gz_err print_recovered_payments_of_suit(struct writing              
         "含账面未记的法院执行款；同一笔款项只计一次。"));
     TRY(append_user_text_for_pdf_table_cell(w->fonts, bytes_str(suit->case_number), &number));
     if (number.n > 0) TRY(write_value(w, "案号", buf_bytes(&number), PAGE_BODY));
-    POOL_EACH(m, suit->received_payments) {
+    POOL_EACH(m, payments) {
         if (m->amount == 0 || days_since_1970_or_zero(m->on) > days_since_1970_or_zero(today))
             continue;
         *(m->is_in_kind ? &in_kind : &sum) += m->amount;
         TRY(write_received_payment(w, m));
     }
+    if (in_doubt > 0) TRY(write_amount_in_yuan(w, "可能重复（未计）", in_doubt, PAGE_STRONG));
     if (in_kind > 0) TRY(write_amount_in_yuan(w, "以物抵债（另计）", in_kind, PAGE_STRONG));
     return write_amount_in_yuan(w, "回款合计", sum, PAGE_STRONG);
 }

@@ -440,6 +440,8 @@ const enum daily_todo_kind todo_task_of_check[] = {[CHECK_SUM_STOPPED] = DAY_SUM
                                                    [CHECK_MONEY_EXPECTED] = DAY_MONEY_EXPECTED,
                                                    [CHECK_SALE_OPEN] = DAY_SALE_OPEN,
                                                    [CHECK_OLD_PROPERTY] = DAY_OLD_PROPERTY,
+                                                   [CHECK_COURT_MONEY] = DAY_COURT_MONEY,
+                                                   [CHECK_REVERSAL_SHOWN] = DAY_REVERSAL_SHOWN,
                                                    [CHECK_AGREEMENT] = DAY_AGREEMENT,
                                                    [CHECK_REMAINDER] = DAY_REMAINDER_CHECK,
                                                    [CHECK_OTHER_BORROWER] = DAY_OTHER_BORROWER,

@@ -21,7 +21,7 @@ static struct debt_recovery_report_figures report_figures_of_recovered_payment(
         suit_figures_count_in_rate(suit) &&
         days_since_1970_or_zero(receipt->on) > days_since_1970_or_zero(suit->rated_from);
     return (struct debt_recovery_report_figures){
-        {[RECOVERY_RECEIPTS] = 1,
+        {[RECOVERY_RECEIPTS] = payment_breakdown_total(p) > 0,
          [RECOVERY_CASH] = payment_breakdown_total(p),
          [RECOVERY_PRINCIPAL] = p.principal,
          [RECOVERY_INTEREST] = p.interest,
@@ -39,6 +39,7 @@ static struct debt_recovery_report_figures report_figures_of_receipt(
     if (is_sued) f = report_figures_of_recovered_payment(e->receipt, &e->suit->figures);
     f.values[RECOVERY_ALL_CASH] = payment_breakdown_total(e->receipt->parts);
     f.values[RECOVERY_ALL_PRINCIPAL] = e->receipt->parts.principal;
+    f.values[RECOVERY_IN_DOUBT] = e->receipt->in_doubt;
     f.values[e->receipt->is_written_off ? RECOVERY_WRITTEN_OFF_CASH
              : is_sued                  ? RECOVERY_SUED_CASH
                                         : RECOVERY_UNSUED_CASH] = f.values[RECOVERY_ALL_CASH];

@@ -26,6 +26,7 @@
     X(LEDGER_CASH, "ledger_cash", FEN, PERIOD)                                                     \
     X(YEAR_CASH, "year_cash", FEN, PERIOD)                                                         \
     X(UNKNOWN_CASH, "unknown_cash", SUITS, PERIOD)                                                 \
+    X(IN_DOUBT, "in_doubt", FEN, PERIOD)                                                           \
     X(BOOK_FALL, "book_fall", FEN, PERIOD)                                                         \
     X(IN_KIND, "in_kind", FEN, PERIOD)                                                             \
     X(IN_KIND_PRINCIPAL, "in_kind_principal", FEN, PERIOD)                                         \

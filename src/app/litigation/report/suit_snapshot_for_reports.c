@@ -6,6 +6,7 @@
 
 #include "app/litigation/history/course/court_fee_payments.h"
 #include "app/litigation/history/course/unknown_days.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/settle/unknown_cash.h"
 
 void suit_report_snapshot_fini(struct suit_report_snapshot *s)
@@ -74,15 +75,18 @@ static void copy_receipts_and_fee_payments(const struct suit_report_figures_with
                                            struct suit_report_snapshot                   *to,
                                            struct suit_report_entry                      *s)
 {
+    DEFER(pool_fini) struct memory_pool  scratch = {0};
     const struct suit_in_history        *from = m->suit;
-    const struct suit_recovered_payments received =
-        s->reference[0] == 0 ? m->history->unsued_receipts : from->receipts;
+    const struct suit_recovered_payments received = whole_payments_join_receipts(
+        from, s->reference[0] == 0 ? m->history->unsued_receipts : from->receipts, &scratch);
+    to->pool.has_failed |= scratch.has_failed;
     if (received.n > 0)
         s->receipts.all = pool_alloc(&to->pool, received.n * sizeof *s->receipts.all);
     for (; s->receipts.all != NULL && s->receipts.n < received.n; s->receipts.n++) {
         struct suit_recovered_payment *r = &s->receipts.all[s->receipts.n];
         const char **const             texts[] = {&r->way, &r->payer, &r->number, &r->record};
         *r = received.all[s->receipts.n];
+        r->payment = r->note = r->part_names = NULL;
         for (size_t i = 0; i < COUNT_OF(texts); i++)
             *texts[i] = copy_text_into_report_pool(to, *texts[i]);
     }

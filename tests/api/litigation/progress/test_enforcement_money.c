@@ -3,8 +3,10 @@
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/debt/whole_payments.h"
 
 #include "app/litigation/event_fixture.h"
+#include "app/litigation/history/state/case_property.h"
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged/agreement_entry.h"
 #include "app/litigation/judged/balance_entry.h"
@@ -79,12 +81,13 @@ static void answer(struct judged_desk *d, judged_step step)
     assert_int_equal(try_step(d, step, typed), GZ_CONFLICT);
 }
 
-static void both_payments_count_until_the_officer_answers(void **state)
+static void the_larger_payment_is_cash_until_the_officer_answers(void **state)
 {
     DESK;
     REPAY("06-30", "15000.00");
     PAY("07-04", "10000");
-    assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.recovered == 2500000);
+    assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.recovered == 1500000);
+    assert_int_equal(whole_payments_in_doubt(d.debt.suit, d.history->day), 1000000);
     assert_int_equal(tasks(&d, CHECK_SUM_STOPPED), 1);
     answer(&d, mark_repayment_duplicate);
     assert_true(owed(&d) > 0 && d.debt.recovered == 1500000);
@@ -94,6 +97,76 @@ static void both_payments_count_until_the_officer_answers(void **state)
     assert_int_equal(d.debt.recovered, 2500000);
     PAY("07-07", "15000");
     assert_int_equal(owed(&d), before);
+}
+
+static enum gz_err confirm_booking(struct judged_desk *d, const char *booking, const char *more)
+{
+    char typed[512];
+    (void)snprintf(typed, sizeof typed,
+                   "{'booking':'%s','on':'2025-07-04','amount':'10500','way':'法院执行款'%s}",
+                   booking, more);
+    return try_step(d, enter_received_enforcement_money, typed);
+}
+
+static void a_courts_booked_money_becomes_a_transfer_with_its_source(void **state)
+{
+    DESK;
+    char booking[sizeof d.record];
+    STEP("measure", "06-17", "扣划", ",'thing':'存款'");
+    const int64_t before = owed(&d);
+    record_repayment(d.sued.loan, "2025-07-04", "10000.00", "0.00", ",'channel':'法院执行款'");
+    assert_true(tasks(&d, CHECK_COURT_MONEY) == 1 && tasks(&d, CHECK_MONEY_EXPECTED) == 0);
+    assert_true(owed(&d) < before && d.debt.recovered == 1000000);
+    (void)snprintf(booking, sizeof booking, "%s", d.debt.received.all->record);
+    assert_int_equal(confirm_booking(&d, booking, ""), GZ_MALFORMED);
+    assert_ok(confirm_booking(&d, booking, ",'source':'扣划 2025-06-17 存款'"));
+    assert_true(tasks(&d, CHECK_COURT_MONEY) == 0 && tasks(&d, CHECK_MONEY_EXPECTED) == 0);
+    assert_true(owed(&d) > 0 && d.debt.recovered == 1050000);
+    assert_int_equal(case_property_list(d.history)->rows.all->cash_fen, 1050000);
+    assert_int_equal(confirm_booking(&d, booking, ",'source':'扣划 2025-06-17 存款'"), GZ_CONFLICT);
+}
+
+static void book_part(struct judged_desk *d, const char *note, const char *yuan, const char *more)
+{
+    record_on(d->sued.loan, "2025-07-04", "loan.repayment",
+              "'note_no':'%s','principal':'%s','interest':'0.00','penalty':'0.00',%s", note, yuan,
+              more);
+}
+
+/* It answered about the first part alone. */
+static enum gz_err set_apart_as_older_release(struct judgment_entry_request *x)
+{
+    const struct received_payment_list all = x->suit.debt->received;
+    DEFER(json_unref) json_t          *entry =
+        json_pack("{s:s, s:s}", "about", all.all->record, "transfer", all.all[all.n - 1].record);
+    return store_judgment_record(x, entry,
+                                 (struct judgment_record_and_audit_labels){
+                                     "apart", "还款不是执行款", "repayment_set_apart", x});
+}
+
+static void a_stored_answer_holds_for_its_part_and_a_new_one_for_the_payment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = {
+        .sued = draft_suit_saying(state, SUIT),
+        .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
+        .today = "2025-07-11",
+        .settings = json_object()};
+    record_drawdown(d.sued.loan, "2024-03-01", "JJ-2", "2024-06-03");
+    record_drawdown(d.sued.loan, "2024-03-01", "JJ-3", "2024-06-03");
+    add_filing(&d.sued, "S", "{'subject':['JJ-1','JJ-2','JJ-3']," BOTH "}", DOCKET(IN_FORCE));
+    await_trusted_clock(&d);
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
+    book_part(&d, "JJ-1", "1000.00", "'transaction_no':'T1'");
+    book_part(&d, "JJ-2", "2000.00", "'transaction_no':'T1'");
+    PAY("07-04", "10000");
+    assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.suit->judged.stops.n == 1);
+    take_step(&d, set_apart_as_older_release, "{}");
+    assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.recovered == 1100000);
+    answer(&d, mark_repayment_duplicate);
+    book_part(&d, "JJ-3", "4000.00", "'transaction_no':'T1'");
+    assert_true(owed(&d) > 0 && d.debt.recovered == 1100000);
+    book_part(&d, "JJ-1", "1000.00", "'reverses':'T1'");
+    assert_true(owed(&d) > 0 && d.debt.recovered == 1000000);
 }
 
 static void a_paid_case_keeps_a_match_that_is_doubtful_today(void **state)
@@ -107,7 +180,7 @@ static void a_paid_case_keeps_a_match_that_is_doubtful_today(void **state)
     DEFER(json_unref) json_t                     *kept = loan_history_encode(d.history);
     assert_ok(loan_history_decode(kept, &matched));
     TAKE_BACK;
-    assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.recovered == 12500000);
+    assert_true(stop_of(&d) == STOP_SAME_MONEY && d.debt.recovered == 11000000);
     struct suit_in_history *suit = d.history->suits.all;
     suit->received_payments = matched->suits.all->received_payments;
     suit->paid_on = day_of_text("2025-07-04");
@@ -288,7 +361,7 @@ static void a_repayment_after_the_upgrade_is_not_matched_by_date(void **state)
     upgrade_from_release_without_stops(&d, NULL);
     REPAY("07-08", "5000.00");
     assert_int_equal(stop_of(&d), STOP_SAME_MONEY);
-    assert_int_equal(d.debt.recovered, 1800000);
+    assert_int_equal(d.debt.recovered, 1000000);
     assert_int_equal(tasks(&d, CHECK_SUM_STOPPED), 1);
 }
 
@@ -333,7 +406,9 @@ int main(int argc, char **argv)
         INSTALLED_TEST(money_after_the_upgrade_answers_no_old_question),
         INSTALLED_TEST(the_end_of_a_stay_may_be_entered_late),
         INSTALLED_TEST(a_kept_plan_clears_no_later_balance),
-        INSTALLED_TEST(both_payments_count_until_the_officer_answers),
+        INSTALLED_TEST(the_larger_payment_is_cash_until_the_officer_answers),
+        INSTALLED_TEST(a_courts_booked_money_becomes_a_transfer_with_its_source),
+        INSTALLED_TEST(a_stored_answer_holds_for_its_part_and_a_new_one_for_the_payment),
         INSTALLED_TEST(a_paid_case_keeps_a_match_that_is_doubtful_today),
         INSTALLED_TEST(a_car_lowers_the_debt_and_is_no_cash),
         INSTALLED_TEST(a_stay_stops_the_sum_unless_its_reason_lets_interest_run),

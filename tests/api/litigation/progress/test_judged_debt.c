@@ -239,7 +239,7 @@ static void money_counts_once_and_ends_the_debt(void **state)
     assert_refused(&d, enter_received_enforcement_money,
                    "{'on':'2025-08-01','amount':'50000','way':'法院执行款'}", "一笔相同的款项");
     record_repayment(d.sued.loan, "2025-08-04", "44000.00", "540.00", "");
-    assert_debt(&d, "recovered", "95540.00");
+    assert_debt(&d, "recovered", "51000.00");
     (void)snprintf(d.record, sizeof d.record, "%s",
                    d.debt.received.all[1].doubtful_repayments.all[0].record);
     take_step(&d, mark_repayment_not_duplicate, "{'record':true}");

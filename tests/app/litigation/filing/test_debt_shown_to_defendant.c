@@ -13,7 +13,7 @@ static struct judgment_debtor liable[] = {
     {{"free", .liability = LIABLE_NONE}, .name = "乙"},
     {{"quit", LIABLE_JOINT, .limit = 900}, .name = "乙", .has_used_part_of_cap = true},
     {{"bankrupt", .liability = LIABLE_JOINT}, .name = "乙", .bankrupt_on = {2026, 5, 1}}};
-static struct received_payment paid = {{2026, 5, 1}, 900, .payer = "丁"};
+static struct received_payment paid = {{2026, 5, 1}, 900, "还款", .payer = "丁"};
 static struct judgment_entry lead = {ENTRY_IS_ASSET_LEAD, .is_in_force = true, .asset_lead = "丙"};
 static const struct suit_in_history suit = {.entries = {&lead, 1}};
 static const struct operative_part  part = {

@@ -76,6 +76,7 @@ const fromServer = ({ acts, ...line }: Timeline['rows'][number], loan: string): 
     href: report ?? href,
     isDownload: true,
   }))
+  if (row.parts) row.notes.push(`其中${row.parts}`)
   if (row.entry) addEntry(row, loan)
   if (!row.on) offerMissingDay(row)
   if (row.due_on) markReminder(row, row.due_on)
@@ -105,6 +106,7 @@ const handOutItems = (stage: CaseStage, rows: CaseRow[], loan: string): CaseStag
       rows.push((row = rowOf({ key, kind: 'money', on, what: '回款', amount, says, uncounted })))
     if (!row) return [item, ...questions]
     row.acts.unshift(...item.acts)
+    row.remedies.push(...item.acts.filter((action) => action.key === 'court_money'))
     row.links.push(...scanLink(loan, '扫描件', item.scan))
     if (row.kind !== 'event' && row.says !== says) row.notes.push(says)
     row.questions.push(...questions)

@@ -64,6 +64,7 @@ const ALL_RECEIPTS: EventListLayout = {
 }
 const LISTS: EventListLayout[] = [
   ALL_RECEIPTS,
+  { ...RECEIPTS, name: '可能重复的回款', openedByFigures: ['in_doubt'], sumColumns: ['in_doubt'] },
   {
     name: '收回不详的案件',
     countUnit: '件',

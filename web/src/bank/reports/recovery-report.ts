@@ -29,6 +29,7 @@ export const FIGURE_LABELS: Record<RecoveryFigureKey, string> = {
   ledger_cash: '其中台账收回（元）',
   year_cash: '其中月份不详（元）',
   unknown_cash: '收回不详（件）',
+  in_doubt: '可能重复，未计入（元）',
   book_fall: '账面本金减少（元）',
   cash: '收回（元）',
   principal: '本金（元）',
@@ -163,6 +164,7 @@ const UNUSUAL: RecoveryFigureKey[] = [
   'unentered',
   'uncounted',
   'unpriced_refunds',
+  'in_doubt',
   'book_fall',
   ...LEDGER,
 ]

@@ -2,8 +2,10 @@
  * entry is stored as a JSON object with the record's fields as texts, and these fields: *
  * - event: "part" (the operative part), "transfer" (money received), "lead", "agreement", "same" or
  * "apart" (whether the repayment `about` is the same money as `transfer`, or without that field, as
- * any transfer). For "stop", "no_change", "balance" and "balance_approved", see balance_entry.h,
- * and for "deducted", deduction_question.h. A "paper" only stores the decision's file.
+ * any transfer). With `voucher_no` these are about all of its parts (whole_payments.h), as is a
+ * transfer that confirms the booked payment `about`. For "stop", "no_change", "balance" and
+ * "balance_approved", see balance_entry.h, and for "deducted", deduction_question.h. A "paper" only
+ * stores the decision's file.
  * - liable: [{"key", "part", "max"?, "max_principal"?}], the liable parties.
  * - instalments: [{"on", "amount"}].
  * - placements: what staff have said about deducted payments (placements_json.h). Older answers

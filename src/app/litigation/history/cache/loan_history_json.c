@@ -198,6 +198,8 @@ static const struct json_field_to_member_mapping receipt_members[] = {
     OWN(suit_recovered_payment, payer, TEXT),
     OWN(suit_recovered_payment, number, TEXT),
     OWN(suit_recovered_payment, record, TEXT),
+    OWN(suit_recovered_payment, payment, TEXT),
+    OWN(suit_recovered_payment, in_doubt, NUMBER),
     OWN(suit_recovered_payment, is_written_off, FLAG),
     OWN(suit_recovered_payment, is_before_import, FLAG),
     {0}};

@@ -10,4 +10,5 @@ app_sources += files(
   'plan_status.c',
   'suit_fees.c',
   'unpaid_bases.c',
+  'whole_payments.c',
 )

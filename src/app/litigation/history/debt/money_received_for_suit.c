@@ -4,6 +4,7 @@
 
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/history/state/upgrade_mark.h"
 #include "app/loan/party_named_in_record.h"
@@ -85,7 +86,6 @@ static bool stands_for_record(const struct suit_repayment_filter *scope,
                               const struct received_payment *m, const char *record)
 {
     const struct loan_calc_result *a = scope->calculation;
-    if (strcmp(m->record, record) == 0) return true;
     for (size_t i = 0; m->transaction_no[0] != 0 && i < a->entries_n; i++) {
         const struct loan_entry *e = &a->entries[i];
         if (e->use == LOAN_USE_DUPLICATE &&
@@ -121,18 +121,23 @@ struct received_payment received_payment_from_repayment(const struct suit_repaym
         .payer = record_party_display_name(scope->facts, r, pool),
         .transaction_no = pool_copy_string(pool, loan_entry_text(e, LOAN_TRANSACTION_NO)),
         .record = pool_copy_string(pool, r->id),
+        .payment = whole_payment_key(scope->facts, scope->calculation, e, pool),
+        .note = pool_copy_string(pool, whole_payment_note_of_part(e)),
         .principal = loan_entry_numeric_value(e, LOAN_PRINCIPAL),
         .target = target_of_repayment(e, pool),
         .not_duplicate_record = ""};
     POOL_EACH(entry, suit->entries)
         if (judgment_entry_is_in_force(entry, ENTRY_IS_NOT_DUPLICATE) &&
-            entry->transfer_record[0] == 0 && stands_for_record(scope, &m, entry->related_record))
+            entry->transfer_record[0] == 0 &&
+            (whole_payment_is_named_by(entry, &m) ||
+             stands_for_record(scope, &m, entry->related_record)))
             m.not_duplicate_record = entry->record;
     return m;
 }
 
 static struct received_payment received_payment_from_transfer(const struct judgment_entry *e)
 {
+    const bool is_in_kind = strcmp(e->payment_channel, PAID_IN_KIND) == 0;
     return (struct received_payment){e->on,
                                      e->amount,
                                      e->payment_channel,
@@ -142,8 +147,9 @@ static struct received_payment received_payment_from_transfer(const struct judgm
                                      .is_staff_entered_transfer = true,
                                      .has_scan = e->has_scan,
                                      .seized_on = e->seized_on,
-                                     .is_in_kind = strcmp(e->payment_channel, PAID_IN_KIND) == 0,
+                                     .is_in_kind = is_in_kind,
                                      .measure_record = e->related_record,
+                                     .confirms = is_in_kind ? "" : e->related_record,
                                      .source = e->source,
                                      .source_thing = e->source_thing,
                                      .has_one_limit = e->has_one_limit,
@@ -152,66 +158,150 @@ static struct received_payment received_payment_from_transfer(const struct judgm
 
 /* --- detecting payments that appear both in the bank's books and in manual entries ------------ */
 
-static struct reported_payment *convert_payments_for_duplicate_check(
-    struct received_payment_list list, struct memory_pool *pool)
+/* A core system may name the court itself as the payer of a court's money. */
+static struct reported_payment report_payment(const struct received_payment *m)
 {
-    struct reported_payment *reported =
-        list.n == 0 ? NULL : pool_alloc(pool, list.n * sizeof *reported);
-    for (size_t i = 0; reported != NULL && i < list.n; i++) {
-        const struct received_payment *m = &list.all[i];
-        reported[i] = (struct reported_payment){
-            days_since_1970_or_zero(m->on),
-            m->amount,
-            bytes_str(m->transaction_no),
-            bytes_str(m->payer),
-            .is_sent_by_payer = duplicate_payment_is_direct_channel(m->channel) ||
-                                strcmp(m->channel, COSTS_FROM_PAYER) == 0,
-            .is_marked_separate = m->not_duplicate_record[0] != 0,
-            .is_in_kind = m->is_in_kind};
-    }
-    return reported;
+    const bool is_from_court =
+        !m->is_staff_entered_transfer && strcmp(m->channel, MONEY_FROM_COURT) == 0;
+    return (struct reported_payment){days_since_1970_or_zero(m->on),
+                                     m->amount,
+                                     bytes_str(m->transaction_no),
+                                     bytes_str(is_from_court ? "" : m->payer),
+                                     .is_sent_by_payer =
+                                         duplicate_payment_is_direct_channel(m->channel) ||
+                                         strcmp(m->channel, COSTS_FROM_PAYER) == 0,
+                                     .is_marked_separate = m->not_duplicate_record[0] != 0,
+                                     .is_in_kind = m->is_in_kind,
+                                     .is_from_court = is_from_court};
 }
 
-static enum payment_pairing answer_about_pair(const struct suit_in_history *suit,
-                                              const char *transfer, const char *repayment)
+static enum payment_pairing answer_about_pair(const struct suit_in_history  *suit,
+                                              const struct received_payment *transfer,
+                                              const struct received_payment *part)
 {
     POOL_EACH(e, suit->entries)
-        if (e->is_in_force && strcmp(e->transfer_record, transfer) == 0 &&
-            strcmp(e->related_record, repayment) == 0)
+        if (e->is_in_force && strcmp(e->transfer_record, transfer->record) == 0 &&
+            whole_payment_is_named_by(e, part))
             return e->kind == ENTRY_IS_DUPLICATE ? PAIR_SAID_SAME : PAIR_SAID_APART;
-    return upgrade_mark_pairs(&suit->upgrade, transfer, repayment) ? PAIR_SAID_SAME : PAIR_UNASKED;
+    return strcmp(transfer->confirms, part->payment) == 0 ||
+                   upgrade_mark_pairs(&suit->upgrade, transfer->record, part->record)
+               ? PAIR_SAID_SAME
+               : PAIR_UNASKED;
+}
+
+/* Transfers are held against whole payments. What a pair has in common then goes to the parts. */
+struct money_pairing {
+    const struct suit_in_history *suit;
+    struct received_payment_list  transfers, parts;
+    struct reported_payments      wholes;
+    struct paired_part {
+        size_t  whole;    /* its payment's index in wholes.repayments */
+        int64_t unpaired; /* in fen, as are the next two */
+        int64_t matched, share;
+    }                  *paired;
+    struct memory_pool *pool;
+};
+
+/* Earlier releases took an answer for each part, and those answers may differ. */
+static bool are_paired_together(const struct money_pairing *x, const struct received_payment *a,
+                                const struct received_payment *b)
+{
+    if (!date_is_same(a->on, b->on) || !whole_payment_has_both(a, b) ||
+        (a->not_duplicate_record[0] == 0) != (b->not_duplicate_record[0] == 0))
+        return false;
+    POOL_EACH(t, x->transfers)
+        if (answer_about_pair(x->suit, t, a) != answer_about_pair(x->suit, t, b)) return false;
+    return true;
+}
+
+static void report_whole_payments(struct money_pairing *x)
+{
+    struct reported_payments *p = &x->wholes;
+    POOL_EACH(t, x->transfers) p->transfers[p->transfers_n++] = report_payment(t);
+    for (size_t i = 0; i < x->parts.n; i++) {
+        const struct received_payment *part = &x->parts.all[i];
+        size_t                         first = 0;
+        while (first < i && !are_paired_together(x, &x->parts.all[first], part)) first++;
+        const size_t whole = first < i ? x->paired[first].whole : p->repayments_n++;
+        x->paired[i] = (struct paired_part){whole, .unpaired = part->amount};
+        if (first < i) p->repayments[whole].amount += part->amount;
+        else p->repayments[whole] = report_payment(part);
+    }
+    for (size_t t = 0; t < p->transfers_n; t++)
+        for (size_t i = 0; i < x->parts.n; i++)
+            p->pairs[t * p->repayments_n + x->paired[i].whole] =
+                answer_about_pair(x->suit, &x->transfers.all[t], &x->parts.all[i]);
+}
+
+/* Sets the parts' shares of `common` fen. It takes them in the order of their notes, so that the
+ * order of their arrival does not decide which note keeps a rest. */
+static void share_among_parts(const struct money_pairing *x, size_t whole, int64_t common)
+{
+    for (size_t i = 0; i < x->parts.n; i++) x->paired[i].share = 0;
+    while (common > 0) {
+        size_t next = SIZE_MAX;
+        for (size_t i = 0; i < x->parts.n; i++)
+            if (x->paired[i].whole == whole && x->paired[i].unpaired > 0 &&
+                (next == SIZE_MAX || strcmp(x->parts.all[i].note, x->parts.all[next].note) < 0))
+                next = i;
+        assert(next != SIZE_MAX);
+        struct paired_part *part = &x->paired[next];
+        part->share = common < part->unpaired ? common : part->unpaired;
+        part->unpaired -= part->share;
+        common -= part->share;
+    }
+}
+
+static void add_pairs_to_transfers(const struct money_pairing *x, bool of_doubts)
+{
+    const struct reported_payments *p = &x->wholes;
+    for (size_t pair = 0; pair < p->transfers_n * p->repayments_n; pair++) {
+        if (p->shares[pair] == 0 || (p->pairs[pair] == PAIR_DOUBTFUL) != of_doubts) continue;
+        struct received_payment *transfer = &x->transfers.all[pair / p->repayments_n];
+        share_among_parts(x, pair % p->repayments_n, p->shares[pair]);
+        for (size_t i = 0; i < x->parts.n; i++) {
+            struct received_payment part = x->parts.all[i];
+            if (x->paired[i].whole != pair % p->repayments_n) continue;
+            if (of_doubts) {
+                part.doubted = x->paired[i].share;
+                POOL_APPEND(x->pool, transfer->doubtful_repayments, &part);
+            } else if (x->paired[i].share > 0) {
+                part.amount = x->paired[i].share;
+                x->paired[i].matched += part.amount;
+                POOL_APPEND(x->pool, transfer->matching_repayments, &part);
+            }
+        }
+    }
 }
 
 /* Gives each transfer its doubtful and its matching repayments, and takes the matched amounts off
- * the repayments. Money that was booked earlier keeps that day, so entering it raises no debt. */
+ * the repayments. Money that was booked earlier keeps that day, so entering it raises no debt.
+ * Nobody is asked about a case that was paid before the upgrade. */
 static void pair_received_money(const struct suit_in_history *suit,
                                 struct received_payment_list  transfers,
                                 struct received_payment_list repayments, struct memory_pool *pool)
 {
-    const size_t n = repayments.n;
-    if (transfers.n == 0 || n == 0) return;
-    const struct reported_payments p = {convert_payments_for_duplicate_check(transfers, pool),
-                                        convert_payments_for_duplicate_check(repayments, pool),
-                                        transfers.n, n,
-                                        pool_alloc(pool, transfers.n * n * sizeof *p.pairs)};
+    DEFER(pool_fini) struct memory_pool scratch = {0};
+    const size_t                        n = repayments.n, pairs_n = transfers.n * n;
+    if (pairs_n == 0) return;
+    struct money_pairing x = {suit,
+                              transfers,
+                              repayments,
+                              {pool_alloc(&scratch, transfers.n * sizeof *x.wholes.transfers),
+                               pool_alloc(&scratch, n * sizeof *x.wholes.repayments),
+                               .pairs = pool_alloc(&scratch, pairs_n * sizeof *x.wholes.pairs),
+                               .shares = pool_alloc(&scratch, pairs_n * sizeof *x.wholes.shares)},
+                              pool_alloc(&scratch, n * sizeof *x.paired),
+                              pool};
+    pool->has_failed |= scratch.has_failed;
     if (pool->has_failed) return;
-    for (size_t i = 0; i < transfers.n * n; i++)
-        p.pairs[i] =
-            answer_about_pair(suit, transfers.all[i / n].record, repayments.all[i % n].record);
-    duplicate_payments_find(&p);
-    for (size_t i = 0; i < transfers.n * n; i++)
-        if (p.pairs[i] == PAIR_DOUBTFUL)
-            POOL_APPEND(pool, transfers.all[i / n].doubtful_repayments, &repayments.all[i % n]);
-    for (size_t i = 0; i < n; i++) {
-        struct received_payment share = repayments.all[i];
-        share.amount = p.repayments[i].duplicate_amount;
-        repayments.all[i].amount -= share.amount;
-        if (share.amount > 0)
-            POOL_APPEND(pool, transfers.all[p.repayments[i].transfer_index].matching_repayments,
-                        &share);
-    }
+    report_whole_payments(&x);
+    duplicate_payments_find(&x.wholes);
+    add_pairs_to_transfers(&x, false);
+    if (!upgrade_mark_is_paid(&suit->upgrade)) add_pairs_to_transfers(&x, true);
+    for (size_t i = 0; i < n; i++) repayments.all[i].amount -= x.paired[i].matched;
     POOL_EACH(m, transfers) {
-        const int32_t first = p.transfers[m - transfers.all].booked_day;
+        const int32_t first = x.wholes.transfers[m - transfers.all].booked_day;
         if (first != 0) m->booked_on = date_of_days(first);
     }
 }

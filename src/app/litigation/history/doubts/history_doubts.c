@@ -1,6 +1,7 @@
 #include "app/litigation/history/doubts/history_doubts.h"
 
 #include "app/litigation/history/doubts/entered_claim.h"
+#include "app/litigation/history/doubts/payment_tasks.h"
 #include "app/litigation/history/doubts/property_tasks.h"
 #include "app/litigation/history/doubts/record_checks.h"
 #include "app/litigation/history/doubts/stop_tasks.h"
@@ -9,6 +10,7 @@ enum gz_err history_find_doubts(const struct loan_sources *s, struct loan_histor
 {
     /* Agreements add the last stops, and the stops that remain get their tasks. */
     TRY(enforcement_agreement_follow(h));
+    TRY(payment_tasks_add(s, h));
     TRY(property_tasks_add(h));
     TRY(debt_stop_finish_history(s, h));
 

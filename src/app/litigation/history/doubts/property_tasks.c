@@ -3,6 +3,7 @@
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/enforcement_measure.h"
 #include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/doubts/payment_tasks.h"
 #include "app/litigation/history/gather/stored_things.h"
 #include "base/chinese_date.h"
 #include "base/wiped_buf.h"
@@ -27,6 +28,8 @@ static enum gz_err add_task_of_measure(struct loan_history *h, const struct prop
     DEFER(wiped_buf_fini) struct buf text = {0};
     const struct property_task       task = property_measure_task(m);
     if (task.wants == TASK_NOTHING || task.wants == TASK_VALUE || !is_watched(h, m)) return GZ_OK;
+    if (task.wants == TASK_MONEY && payment_tasks_await_source(h, property_measure_first_day(m)))
+        return GZ_OK;
     if (date_is_before(h->day, task.since)) {
         h->look_again = date_earlier(h->look_again, task.since);
         return GZ_OK;

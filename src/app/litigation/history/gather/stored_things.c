@@ -44,7 +44,8 @@ static bool may_bring(const struct property_measure *m, const struct received_pa
     const int64_t later = date_to_days(paid->on) - date_to_days(property_measure_first_day(m));
     if (paid->is_in_kind)
         return m->kind == MEASURE_IN_KIND && later >= -SAME_DAYS_BEFORE && later <= SAME_DAYS_AFTER;
-    return later >= 0 && strcmp(paid->channel, MONEY_FROM_COURT) == 0 && !m->has_stored_end &&
+    return later >= 0 && paid->is_staff_entered_transfer &&
+           strcmp(paid->channel, MONEY_FROM_COURT) == 0 && !m->has_stored_end &&
            (m->kind == MEASURE_TRANSFER || property_measure_is_listing(m));
 }
 

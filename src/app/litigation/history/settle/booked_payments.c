@@ -6,9 +6,11 @@
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/loan/loan_claim_calculation.h"
+#include "app/loan/party_named_in_record.h"
 #include "app/operative_part_json.h"
 #include "base/beijing.h"
 
@@ -48,11 +50,16 @@ static bool has_suit_received(const struct suit_in_history *suit, const char *re
     return booked_payments_find(suit, record) != NULL;
 }
 
-static struct booking booking_of_entry(const struct loan_facts *f, const struct loan_entry *e,
-                                       struct memory_pool *pool)
+static struct booking booking_of_entry(const struct loan_facts *f, const struct loan_calc_result *a,
+                                       const struct loan_entry *e, struct memory_pool *pool)
 {
-    return (struct booking){pool_copy_string(pool, f->rows.records[e->record_index].id), e->day,
-                            loan_sums_total(loan_sums_of_repayment(e)), e->reversed_on};
+    const struct voucher_record *r = &f->rows.records[e->record_index];
+    return (struct booking){pool_copy_string(pool, r->id),
+                            e->day,
+                            loan_sums_total(loan_sums_of_repayment(e)),
+                            e->reversed_on,
+                            whole_payment_key(f, a, e, pool),
+                            .payer = record_party_display_name(f, r, pool)};
 }
 
 /* A case's money keeps its whole amount on the loan that recorded it, so that an answer holds
@@ -61,7 +68,8 @@ static struct booking booking_of_payment(const struct received_payment *m)
 {
     const bool is_divided = m->divided_amount > 0 && m->other_contract == NULL;
     return (struct booking){m->record, received_payment_day_after(m, 0),
-                            .fen = is_divided ? m->divided_amount : m->amount};
+                            .fen = is_divided ? m->divided_amount : m->amount,
+                            .payment = m->payment, .payer = m->payer};
 }
 
 static int compare_bookings(const void *a, const void *b)
@@ -86,7 +94,7 @@ static struct bookings list_bookings(const struct booking_reader *x, int32_t fir
         const bool is_earlier =
             e->day < first_received_day && fen_repaid_on_suit_notes(&x->notes, e) > 0;
         if (!is_reversed && !is_earlier) continue;
-        const struct booking b = booking_of_entry(x->sources->facts, e, pool);
+        const struct booking b = booking_of_entry(x->sources->facts, a, e, pool);
         bool                 is_taken = false;
         POOL_EACH(suit, x->history->suits)
             is_taken |= (suit == x->suit || suit->remainder.notes.n > 0) &&
@@ -107,7 +115,7 @@ static struct bookings list_repayments(const struct booking_reader *x, const str
         if (fen_repaid_on_suit_notes(&x->notes, e) == 0 ||
             f->rows.records[e->record_index].seq > last_seq)
             continue;
-        const struct booking b = booking_of_entry(f, e, &x->history->pool);
+        const struct booking b = booking_of_entry(f, a, e, &x->history->pool);
         POOL_APPEND(&x->history->pool, list, &b);
     }
     return list;

@@ -7,6 +7,7 @@
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/gather/record_events.h"
 #include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/history/state/upgrade_mark.h"
@@ -52,7 +53,7 @@ static int64_t amount_meant_for_remainder(const struct loan_history     *h,
     int64_t sum = 0;
     POOL_EACH(e, suit->entries)
         if (judgment_entry_is_in_force(e, ENTRY_IS_FOR_REMAINDER) &&
-            strcmp(e->related_record, m->record) == 0)
+            whole_payment_is_named_by(e, m))
             return m->amount;
     for (const struct suit_in_history *later = suit + 1; later < h->suits.all + h->suits.n; later++)
         POOL_EACH(transfer, later->received_payments)
@@ -160,15 +161,17 @@ static enum gz_err release_surplus(const struct loan_history *h, struct suit_in_
 
 static void stop_for_later_doubts(struct loan_history *h, struct suit_in_history *suit)
 {
+    struct received_payment_list parts = {0};
     for (const struct suit_in_history *later = suit + 1; later < h->suits.all + h->suits.n; later++)
         POOL_EACH(transfer, later->received_payments)
             POOL_EACH(m, transfer->doubtful_repayments)
-                if (share_of_repayment(suit, m->record) > 0)
-                    debt_stop_add(
-                        h, suit,
-                        (struct debt_stop){
-                            STOP_SAME_MONEY, m->on, m->record,
-                            .detail = "还款可能是后案的执行款，请在后案的“案件动态”中选择。"});
+                if (share_of_repayment(suit, m->record) > 0) POOL_APPEND(&h->pool, parts, m);
+    const struct received_payment_list payments = whole_payments_join(parts, &h->pool);
+    POOL_EACH(m, payments)
+        debt_stop_add(
+            h, suit,
+            (struct debt_stop){STOP_SAME_MONEY, m->on, m->record,
+                               .detail = "还款可能是后案的执行款，请在后案的“案件动态”中选择。"});
 }
 
 static bool add_judged_payment(struct loan_remainder *r, const struct received_payment *m)

@@ -9,6 +9,7 @@
 #include "app/litigation/history/debt/case_balances.h"
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/settle/payment_places.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
@@ -85,9 +86,25 @@ static bool may_be_typed_twice(const struct received_payment *a, const struct re
            !(is_wholly_booked(a) && is_wholly_booked(b));
 }
 
+/* The core system may have booked the court's money on the wrong loan. */
+static void stop_for_lost_booking(const struct doubt_search *x, const struct received_payment *m)
+{
+    if (!m->is_staff_entered_transfer || m->other_contract != NULL || m->confirms[0] == 0 ||
+        m->matching_repayments.n + m->doubtful_repayments.n > 0)
+        return;
+    debt_stop_add(x->history, x->suit,
+                  (struct debt_stop){STOP_UNMATCHED_MONEY, m->on, m->confirms,
+                                     .detail =
+                                         "确认执行款所依据的入账已被冲正或更正，该执行款暂仍计入。"
+                                         "不属于本案的，请撤销该执行款。"});
+}
+
 static void stop_for_transfer(const struct doubt_search *x, const struct received_payment *m)
 {
-    POOL_EACH(booked, m->doubtful_repayments) stop_for_doubtful_pair(x, m, booked);
+    const struct received_payment_list doubtful =
+        whole_payments_join(m->doubtful_repayments, &x->history->pool);
+    POOL_EACH(booked, doubtful) stop_for_doubtful_pair(x, m, booked);
+    stop_for_lost_booking(x, m);
     const struct debt_stop stop = {
         STOP_UNMATCHED_MONEY, m->on, m->record,
         .detail = "同一日登记了两笔金额相同的款项，暂按两笔计算。重复的，请撤销其中一笔。"};

@@ -64,20 +64,45 @@ static void add_claim(const struct booked_payments *books, const struct filed_cl
     if (out->start.claimed_until > made_on) out->start.claimed_until = made_on;
 }
 
+static bool is_declined(const struct debt_start *start, struct booking b)
+{
+    POOL_EACH(p, start->placements)
+        if (p->is_declined && bookings_are_same(p->booking, b)) return true;
+    return false;
+}
+
+/* Returns the parts of the payment with this day and amount. An older file has a day's total, which
+ * any of that day's bookings may be in. */
+static struct bookings find_declined_parts(struct dated_sum declined, struct bookings all,
+                                           const struct debt_start *start, struct memory_pool *pool)
+{
+    struct bookings of_day = {0}, parts = {0};
+    bool            shares_day = false;
+    POOL_EACH(b, all)
+        if (b->day == declined.day && b->reversed_on == 0 && !is_declined(start, *b))
+            POOL_APPEND(pool, of_day, b);
+    const struct bookings payments = bookings_join(of_day, pool);
+    POOL_EACH(whole, payments) {
+        if (whole->fen != declined.amount) continue;
+        POOL_EACH(b, of_day)
+            if (bookings_are_one_payment(*b, *whole)) POOL_APPEND(pool, parts, b);
+        return parts;
+    }
+    POOL_EACH(line, start->lines) shares_day |= line->day == declined.day;
+    POOL_EACH(b, of_day)
+        if (!shares_day || b->fen == declined.amount) POOL_APPEND(pool, parts, b);
+    return parts;
+}
+
 /* The court names a declined payment by its day and amount, and the books may have it in parts. */
 static void add_declined(struct dated_sum declined, struct bookings all, struct memory_pool *pool,
                          struct debt_start *start)
 {
-    struct placement p = {.answer = ANSWER_NOT_DEDUCTED, .is_declined = true};
-    bool             shares_day = false;
-    POOL_EACH(line, start->lines) {
-        POOL_APPEND(pool, p.lines, &line->key);
-        shares_day |= line->day == declined.day;
-    }
-    POOL_EACH(b, all) {
-        if (b->day != declined.day || b->reversed_on != 0 || b->fen > declined.amount ||
-            (shares_day && b->fen != declined.amount))
-            continue;
+    struct placement      p = {.answer = ANSWER_NOT_DEDUCTED, .is_declined = true};
+    const struct bookings parts = find_declined_parts(declined, all, start, pool);
+    POOL_EACH(line, start->lines) POOL_APPEND(pool, p.lines, &line->key);
+    POOL_EACH(b, parts) {
+        if (b->fen > declined.amount) continue;
         p.booking = *b;
         declined.amount -= b->fen;
         POOL_APPEND(pool, start->placements, &p);
@@ -89,7 +114,12 @@ static void add_court(const struct operative_part *court, struct bookings all,
                       struct memory_pool *pool, struct debt_start *start)
 {
     POOL_EACH(paid, court->repayments) {
-        const struct booking       listed = {"court", paid->day, .fen = paid->amount};
+        char   name[32] = "court";
+        size_t equal_n = 0;
+        for (const struct dated_sum *other = court->repayments.all; other < paid; other++)
+            equal_n += other->day == paid->day && other->amount == paid->amount;
+        if (equal_n > 0) (void)snprintf(name, sizeof name, "court%zu", equal_n + 1);
+        const struct booking       listed = {name, paid->day, .fen = paid->amount};
         const struct deducted_line line = {bookings_key(listed, pool), paid->day,
                                            .fen = paid->amount};
         POOL_APPEND(pool, start->lines, &line);
@@ -104,11 +134,16 @@ static void add_court(const struct operative_part *court, struct bookings all,
 static void add_paid_instalments(const struct operative_part *part, struct bookings all,
                                  struct memory_pool *pool, struct debt_start *start)
 {
+    if (part->instalments.n == 0) return;
+    const struct bookings payments = bookings_join(all, pool);
     POOL_EACH(due, part->instalments)
-        POOL_EACH(b, all) {
-            if (b->day != due->day || b->fen != due->amount || b->day > start->made_on) continue;
-            const struct placement p = {*b, .answer = ANSWER_NOT_DEDUCTED};
-            POOL_APPEND(pool, start->placements, &p);
+        POOL_EACH(paid, payments) {
+            if (paid->day != due->day || paid->fen != due->amount || paid->day > start->made_on)
+                continue;
+            POOL_EACH(b, all)
+                if (bookings_are_one_payment(*b, *paid))
+                    POOL_APPEND(pool, start->placements,
+                                (&(struct placement){*b, .answer = ANSWER_NOT_DEDUCTED}));
             break;
         }
 }
@@ -257,23 +292,40 @@ enum gz_err payment_places_name_line(const struct deducted_line *line, struct bu
     return name_money(line->day, line->fen, out);
 }
 
+static enum gz_err name_payment(const struct booking *b, struct buf *out)
+{
+    const bool has_payer = b->payer != NULL && b->payer[0] != 0;
+    TRY(name_money(b->day, b->fen, out));
+    if (has_payer) TRY(buf_add_all(out, "（", b->payer, "支付"));
+    if (b->further_parts_n > 0)
+        TRY(buf_addf(out, "%s按借据分 %zu 笔入账", has_payer ? "，" : "（",
+                     b->further_parts_n + 1));
+    return buf_add_all(out, has_payer || b->further_parts_n > 0 ? "）" : "",
+                       b->reversed_on != 0 ? "（已冲正）" : "");
+}
+
 enum gz_err payment_places_name_bookings(struct bookings list, size_t max, struct buf *out)
 {
-    for (size_t i = 0; i < list.n && i < max; i++) {
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct bookings               payments = bookings_join(list, &pool);
+    TRY(pool_check_for_failed_allocation(&pool));
+    for (size_t i = 0; i < payments.n && i < max; i++) {
         TRY(buf_add_str(out, i == 0 ? "" : "、"));
-        TRY(name_money(list.all[i].day, list.all[i].fen, out));
-        TRY(buf_add_str(out, list.all[i].reversed_on != 0 ? "（已冲正）" : ""));
+        TRY(name_payment(&payments.all[i], out));
     }
-    return list.n > max ? buf_addf(out, "等 %zu 笔", list.n) : GZ_OK;
+    return payments.n > max ? buf_addf(out, "等 %zu 笔", payments.n) : GZ_OK;
 }
 
 enum gz_err payment_places_name_deducted(const struct suit_in_history *suit, struct buf *out)
 {
-    POOL_EACH(line, suit->built->places->beyond_complaint) {
-        TRY(buf_add_str(out, line == suit->built->places->beyond_complaint.all ? "" : "、"));
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct deducted_lines         lines =
+        bookings_join_lines(suit->built->places->beyond_complaint, &pool);
+    POOL_EACH(line, lines) {
+        TRY(buf_add_str(out, line == lines.all ? "" : "、"));
         TRY(payment_places_name_line(line, out));
     }
-    return GZ_OK;
+    return pool_check_for_failed_allocation(&pool);
 }
 
 const char *payment_places_label(const struct suit_in_history  *suit,
@@ -472,7 +524,10 @@ enum gz_err payment_places_derive(const struct contract_sources *s, struct loan_
         if (b->booking.reversed_on == 0) set_place(s, h, suit, b);
     out->last_before_suit = find_last_day_before_suit(h, suit);
     if (out->entry == NULL) return GZ_OK;
+    struct deducted_lines left = {0};
     POOL_EACH(line, out->newest.places.lines)
-        if (bookings_have_left_line(line)) TRY(stop_for_lost_booking(h, suit, line));
+        if (bookings_have_left_line(line)) POOL_APPEND(&h->pool, left, line);
+    left = bookings_join_lines(left, &h->pool);
+    POOL_EACH(line, left) TRY(stop_for_lost_booking(h, suit, line));
     return stop_for_question(h, suit);
 }

@@ -5,6 +5,7 @@
 #include "app/loan/repayment_allocation.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/fen_amounts_and_rates.h"
 #include "litigation/import_source.h"
 #include "litigation/judged/debt_calculation_steps.h"
 #include "litigation/loan/loan_note_default.h"
@@ -223,7 +224,12 @@ static void add_recovered_payment(struct recovered_payments_builder *x, size_t s
                                        .payer = pool_copy_string(pool, bytes_str(m->payer)),
                                        .number =
                                            pool_copy_string(pool, bytes_str(m->transaction_no)),
-                                       .record = pool_copy_string(pool, bytes_str(m->record))};
+                                       .record = pool_copy_string(pool, bytes_str(m->record)),
+                                       .payment = ""};
+    if (!m->is_staff_entered_transfer) {
+        r.payment = pool_copy_string(pool, bytes_str(m->payment));
+        r.note = pool_copy_string(pool, bytes_str(m->note));
+    }
     move_fen_between_breakdowns(&by_judgment, m->amount, &r.parts);
     move_fen_between_breakdowns(&by_books, m->amount - payment_breakdown_total(r.parts), &r.parts);
     r.parts.unsplit = m->amount - payment_breakdown_total(r.parts);
@@ -305,7 +311,7 @@ static void assign_repayment_to_suit(struct recovered_payments_builder *x,
                                      const struct loan_entry           *e)
 {
     struct received_payment m = received_payment_from_repayment(
-        &(struct suit_repayment_filter){.facts = x->facts}, e,
+        &(struct suit_repayment_filter){x->facts, .calculation = x->calculation}, e,
         loan_history_suit_by_reference(x->history, ""), &x->scratch);
     size_t  newest = NO_SUIT;
     /* Assign the repayment to the most recent suit that covers it. `since` is the first day covered
@@ -331,6 +337,61 @@ static void assign_repayment_to_suit(struct recovered_payments_builder *x,
     }
     add_recovered_payment(x, newest, &m, find_repayment_split_under_judgment(x, m.record),
                           x->unassigned_repayments[e->record_index]);
+}
+
+/* --- money that may be reported twice --------------------------------------------------------- */
+
+static int64_t take_fen(int64_t *from, int64_t most)
+{
+    const int64_t taken = *from < most ? *from : most;
+    *from -= taken;
+    return taken;
+}
+
+/* Takes up to *doubted fen out of the record's receipts, and adds to *held what they had paid. */
+static void hold_back(struct suit_recovered_payments list, const char *record, int64_t *doubted,
+                      struct payment_breakdown *held)
+{
+    POOL_EACH(r, list) {
+        if (strcmp(r->record, record) != 0) continue;
+        const int64_t before = payment_breakdown_total(r->parts);
+        int64_t       rest = *doubted - take_fen(&r->parts.excess, *doubted);
+        rest -= take_fen(&r->parts.unsplit, rest);
+        move_fen_between_breakdowns(&r->parts, rest, held);
+        const int64_t taken = before - payment_breakdown_total(r->parts);
+        r->in_doubt += taken;
+        *doubted -= taken;
+    }
+}
+
+/* In a case with several loans, each loan holds back its own share. */
+static int64_t doubted_on_this_loan(const struct suit_payments_with_breakdowns *money,
+                                    const struct received_payment              *part)
+{
+    POOL_EACH(m, money->payments)
+        if (m->divided_amount > 0 && strcmp(m->record, part->record) == 0)
+            return (int64_t)((fen)part->doubted * m->amount / m->divided_amount);
+    return part->doubted;
+}
+
+/* Until staff answer, the cash is the larger of a transfer and its doubtful booking. The
+ * provisional debt deducts both, so the transfer's excess may be what the booking has paid. */
+static void count_doubtful_money_once(struct recovered_payments_builder *x, size_t suit_index,
+                                      const struct received_payment *transfer)
+{
+    struct payment_breakdown held = {0};
+    POOL_EACH(part, transfer->doubtful_repayments) {
+        int64_t doubted = doubted_on_this_loan(&x->suits[suit_index], part);
+        POOL_EACH(suit, x->history->suits) hold_back(suit->receipts, part->record, &doubted, &held);
+        hold_back(x->history->unsued_receipts, part->record, &doubted, &held);
+    }
+    POOL_EACH(r, x->history->suits.all[suit_index].receipts) {
+        if (strcmp(r->record, transfer->record) != 0) continue;
+        const int64_t paid = payment_breakdown_total(held);
+        int64_t       freed = take_fen(&r->parts.excess, paid);
+        freed += take_fen(&r->parts.unsplit, paid - freed);
+        move_fen_between_breakdowns(&held, freed, &r->parts);
+    }
 }
 
 enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
@@ -366,5 +427,8 @@ enum gz_err add_recovered_payments_to_history(const struct loan_facts       *f,
     for (size_t i = 0; i < calculation->entries_n; i++)
         if (payment_breakdown_total(x.unassigned_repayments[i]) > 0)
             assign_repayment_to_suit(&x, &calculation->entries[i]);
+    for (size_t suit = 0; suit < history->suits.n; suit++)
+        POOL_EACH(m, x.suits[suit].payments)
+            if (m->doubtful_repayments.n > 0) count_doubtful_money_once(&x, suit, m);
     return pool_check_for_failed_allocation(&x.scratch);
 }

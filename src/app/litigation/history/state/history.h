@@ -52,6 +52,8 @@ enum discrepancy_kind {
     CHECK_OLD_PROPERTY,  /* A stored freeze or payment may be wrong. */
     CHECK_COURT_UNTOLD,  /* enforcement_news.h */
     CHECK_UPGRADE_SUM,   /* An upgrade has corrected a sum that the enforcing court has. */
+    CHECK_COURT_MONEY,   /* payment_tasks.h */
+    CHECK_REVERSAL_SHOWN, /* payment_tasks.h; its record is the newest reversal */
 };
 /* One discrepancy or manual entry that a person must verify. An absent text is "". */
 struct discrepancy_to_verify {

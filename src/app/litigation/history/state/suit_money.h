@@ -7,7 +7,7 @@
 #include "litigation/judged/payment_target.h"
 #include "litigation/loan_event.h"
 
-/* The stored kinds of transfer. */
+/* The stored kinds of transfer. The first is also the channel of a repayment from a court. */
 #define MONEY_FROM_COURT "法院执行款"
 #define PAID_IN_KIND     "以物抵债"
 #define COSTS_FROM_PAYER "对方直接付的费用"
@@ -42,16 +42,22 @@ struct received_payment {
     /* The repayments in the bank's books that duplicate this hand-entered transfer, wholly or in
      * part. */
     struct received_payment_list matching_repayments;
-    /* Those about which the officer is asked, with their whole amounts (duplicate_payment.h). */
+    /* All parts of the payments about which the officer is asked, with their whole amounts
+     * (duplicate_payment.h). */
     struct received_payment_list doubtful_repayments;
     struct date                  booked_on; /* a matching repayment's earlier day */
     bool                         is_in_kind;
     const char                  *measure_record; /* the 以物抵债 for which this value was entered */
+    const char                  *confirms;       /* the court's booked payment that it confirms */
     /* What its source says (settle/property_money.h). A stored transfer has none. */
     const char                  *source, *source_thing;
     struct identifier_list       secured_loans; /* of the security that has brought it */
     bool                         has_one_limit, lacks_ruling;
-    /* The three fields below are set only for a repayment from the bank's books. */
+    /* The fields down to not_duplicate_record are set only for a repayment from the bank's books.
+     * The first three are not cached: its payment's key (whole_payments.h), its note's number, and
+     * in a joined list the names of its parts, if it has several. */
+    const char                  *payment, *note, *part_names;
+    int64_t                      doubted; /* in doubtful_repayments: the fen that both may have */
     /* The fen of the repayment that the bank's books applied to principal. */
     int64_t                      principal;
     struct payment_target        target;
@@ -89,6 +95,8 @@ struct suit_recovered_payment {
     bool                     is_written_off; /* the debt had been written off (核销) by that day */
     bool        is_before_import;            /* only that keeps it from being an imported suit's */
     const char *way, *payer, *number /* the transaction number */, *record;
+    const char *payment, *note, *part_names; /* as in a received_payment; the first is cached */
+    int64_t     in_doubt; /* the fen that `parts` leaves out, since a transfer may have them too */
 };
 
 struct suit_recovered_payments {

@@ -12,8 +12,10 @@
 #include "app/litigation/history/debt/omitted_delay.h"
 #include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/settle/payment_places.h"
 #include "app/litigation/history/settle/unknown_cash.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/history/state/member_json.h"
 #include "app/litigation/motion/kinds/enforcement_claim.h"
 #include "app/litigation/deadline/agreement_events.h"
@@ -323,31 +325,37 @@ static json_t *describe_payment(const struct received_payment *m, const char *pa
                                 struct dated_sum applied)
 {
     const bool is_earlier = applied.day != days_since_1970_or_zero(m->on);
-    return json_sprintf("%s%s%s%s%s%s%s", format_date_for_display(m->on).text, payer,
+    const bool has_parts = m->part_names != NULL;
+    return json_sprintf("%s%s%s%s%s%s%s%s%s%s", format_date_for_display(m->on).text, payer,
                         m->is_in_kind   ? PAID_IN_KIND
                         : payer[0] == 0 ? "收到"
                                         : "支付",
                         format_yuan_for_display(money_of_fen(applied.amount)).text,
-                        is_earlier ? "（按" : "",
+                        has_parts ? "（其中" : "", has_parts ? m->part_names : "",
+                        has_parts ? "）" : "", is_earlier ? "（按" : "",
                         is_earlier ? format_date_for_display(date_of_days(applied.day)).text : "",
                         is_earlier ? "抵充）" : "");
 }
 
 /* Adds the payments that the court's decision has not already deducted. */
-static void add_payments_to_claim(const struct motion_builder *d, struct enforcement_claim *claim)
+static enum gz_err add_payments_to_claim(const struct motion_builder *d,
+                                         struct enforcement_claim    *claim)
 {
-    const struct judged_debt_inputs *judged = &d->debt.suit->judged;
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct loan_history          *h = d->context->history;
+    const struct received_payment_list  payments =
+        whole_payments_join(d->debt.suit->received_payments, &pool);
     claim->payments = json_array();
-    POOL_EACH(m, d->debt.suit->received_payments) {
-        const struct dated_sum *one = judgment_recovery_of_payment(d->debt.suit, m);
-        if (one == NULL || one->amount == 0 || one->day > date_to_days(d->day)) continue;
-        const char *key =
-            loan_event_text_as_c_string(judged->payers.all[one - judged->recoveries.all]);
-        const char *payer =
-            key[0] == 0 ? "" : loan_history_party_by_key(d->context->history, key)->label;
-        claim->paid += one->amount;
-        json_array_append_new(claim->payments, describe_payment(m, payer, *one));
+    POOL_EACH(m, payments) {
+        const struct dated_sum one = {judgment_day_of_recovery(m, &d->debt.suit->judged),
+                                      m->amount};
+        if (one.day == 0 || one.amount == 0 || one.day > date_to_days(d->day)) continue;
+        const char *key = loan_history_find_party_key(h, bytes_str(m->payer));
+        const char *payer = key == NULL ? "" : loan_history_party_by_key(h, key)->label;
+        claim->paid += one.amount;
+        TRY(json_append(claim->payments, describe_payment(m, payer, one)));
     }
+    return pool_check_for_failed_allocation(&pool);
 }
 
 /* Names the payments that the decision has deducted, and those of which that is still unknown. */
@@ -538,7 +546,7 @@ enum gz_err enforcement_application_make_claim(struct motion_builder    *d,
     TRY(warn_of_enforcement_deadline(d));
     TRY(enforcement_respondents_list(d, out));
     show_debt_figures_to_reviewer(d, out->amount);
-    add_payments_to_claim(d, out);
+    TRY(add_payments_to_claim(d, out));
     TRY(add_deductions_to_claim(d, out));
     TRY(write_requests(&d->debt, &requests));
     out->requests = strip_final_punctuation(requests);
