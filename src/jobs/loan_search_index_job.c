@@ -1,6 +1,6 @@
 #include "jobs/litigation_jobs.h"
 
-#include "app/loan/find_loans.h"
+#include "app/litigation/suit/find_loans.h"
 #include "host/host.h"
 #include "store/litigation/loan_change_feed.h"
 

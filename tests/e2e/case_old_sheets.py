@@ -31,12 +31,12 @@ def check_older_sheet(desk):
                                               "amount": "5000", "way": "法院执行款"})
     check_unchanged(desk, "a repayment changes nothing in the comparison", old)
     new = old | TERMINATED | {"余额基准日": "2026.5.31", "利息": "20054", "保证人": "连志远",
-                              "查封到期日": "2026.6.20", "抵押物": "槐安路2号"}
+                              "查封到期日": "2026.6.20", "上门地点": "槐安路2号"}
     desk.carry_out(new)
     item = desk.preview(old)
     desk.check("a sheet of an earlier day undoes nothing", item["verdict"] == "conflict"
                and [label for label, *_ in changes(item, conflicts=True)]
-               == ["执行结果", "保证人", "查封到期日（槐安路住宅）", "抵押物"], item)
+               == ["执行结果", "保证人", "查封到期日（槐安路住宅）", "上门地点"], item)
     item = desk.preview(old | {"立案日": "2022.3.2"})
     desk.check("but it fills a gap", changes(item) == [("立案日", "", "2022-03-02")], item)
     item = desk.preview(new | RUNNING)

@@ -19,7 +19,7 @@ ROW = {"合同号": "XG-1", "被执行人": "石青禾", "保证人": "连知远
        "判决日期": "2022.5.6", "生效时间": "2022.5.26", "履行期限届满日": "2022.6.5",
        "申请执行日": "2022.7.4", "执行结果": "已终本", "执行结束日": "2022.12.20",
        "余额基准日": "2026.5.22", "本金": "30000", "利息": "25000", "加倍利息": "0",
-       "年利率": "7.2%", "复利年利率": "0", "此后的加倍利息": "不计", "抵押物": "槐安路1号"}
+       "年利率": "7.2%", "复利年利率": "0", "此后的加倍利息": "不计", "上门地点": "槐安路1号"}
 FREEZE = {"查封财产": "槐安路住宅", "财产种类": "住宅", "查封日": "2023.6.26",
           "查封到期日": "2026.6.25"}
 
@@ -117,16 +117,16 @@ def check_balances(desk, suit, row):
 
 def check_conflicts(desk, suit, row):
     desk.act_on_entry(suit, "effective", on="2022-05-30")
-    item, _ = desk.carry_out(row | {"履行期限届满日": "2022.6.9", "抵押物": "槐安路2号"})
+    item, _ = desk.carry_out(row | {"履行期限届满日": "2022.6.9", "上门地点": "槐安路2号"})
     desk.check("staff's value stays, and the other changes go ahead",
                changes(item, conflicts=True) == [("生效日", "2022-05-30", "2022-05-26")]
-               and [label for label, *_ in changes(item)] == ["履行期限届满日", "抵押物"]
+               and [label for label, *_ in changes(item)] == ["履行期限届满日", "上门地点"]
                and [desk.cells(suit)[day] for day in ("生效日", "履行期限届满日")]
                == ["2022-05-30", "2022-06-09"], item)
     memos = desk.officer.ask(f"suits/{suit}/memos")["memos"]
     desk.check("a memo is updated, and not doubled",
-               [(one["label"], one["text"]) for one in memos] == [("抵押物", "槐安路2号")], memos)
-    row |= {"履行期限届满日": "", "抵押物": ""}
+               [(one["label"], one["text"]) for one in memos] == [("上门地点", "槐安路2号")], memos)
+    row |= {"履行期限届满日": "", "上门地点": ""}
     item = desk.preview(row | {"履行期限届满日": "2022.5.28"})
     desk.check("a change that needs the refused one waits too", item["verdict"] == "conflict", item)
     return row | {"生效时间": ""}
@@ -163,7 +163,7 @@ def check_edited_cells(desk, suit):
     desk.check("the exported cells are equal", desk.preview(row)["verdict"] == "equal",
                desk.preview(row))
     for name, value in (("本金", "1000"), ("查封到期日", "2029-05-18"), ("保证方式", "连带；一般"),
-                        ("执行结果", "终结执行"), ("导入的抵押物", "无")):
+                        ("执行结果", "终结执行"), ("导入的上门地点", "无")):
         item = desk.preview(row | {name: value})
         desk.check(f"an edited {name} is one change",
                    item["verdict"] == "changed" and len(item["changes"]) == 1, item)

@@ -452,7 +452,7 @@ def application(life, suit):
     route = f"suits/{suit}/motions"
     offer = next(one for one in life.officer.ask(route)["offers"] if one["kind"] == "enforcement")
     motion = life.officer.ask(route, {**prefilled_values(offer["act"]), "act": "draft",
-                                      "kind": "enforcement"})["motion"]
+                                      "kind": "enforcement", "all_due": "已全部到期"})["motion"]
     paper = life.officer.ask(f"{quote(motion_api_path(motion))}/papers/1")
     return "".join(pdf_text(paper).split())
 

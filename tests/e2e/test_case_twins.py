@@ -34,6 +34,7 @@ WHOLE = PENDING | BALANCE | {
     "执行立案日": "2025-07-07", "执行结果": "终本", "执行结束日": "2025-12-19",
     "查封财产": "望江路1号房屋", "财产种类": "不动产", "查封日": "2025-07-10",
     "查封到期日": "2028-07-09", "所有人": "岑望舒", "轮候": "否",
+    "抵押物": "望江路3号房屋", "抵押人": "岑望舒", "违约金": "300.00",
     "罚息复利": "700.00", "加倍利息": "6909.00", "诉讼费": "1430.00",
     "其他费用": "500.00", "复利年利率": "9%", "此后的加倍利息": "照计", "起诉金额": "131000.00",
     "此前已收回": "3000.00", "本年收回": "0", "备注": "已约谈"}
@@ -41,10 +42,15 @@ UNSTATED = {"经办支行": "this bank has no sub-branch", "经办人": "no pape
             "二审裁判日": "a 调解书 has no appeal", "二审结果": "the same",
             "开庭日期": "the trial is over", "开庭时刻": "the same",
             "核销日": "no paper tells of a write-off", "核销标志": "the same",
+            "保证最高债权额": "test_case_securities.py has a limit",
+            **dict.fromkeys(("质押物", "出质人", "出质人证件号码", "出质人住所", "抵押人证件号码",
+                             "抵押人住所"), "the same as for the borrower's mortgage"),
+            **{f"抵质押{term}": "no application states it"
+               for term in ("合同签订日", "登记", "最高债权额", "债权确定日")},
             **{f"当事人{part}": "another layout of the same parties"
                for part in ("名称", "身份", "证件号码", "住所", "电话")}}
 # A ledger without such a column counts it in 利息, or has none.
-PARTS = ("罚息复利", "诉讼费", "其他费用")
+PARTS = ("罚息复利", "诉讼费", "违约金", "其他费用")
 FACT = re.compile(r"\d{4}年\d+月\d+日|民事(?:判决|调解)书|[\d.]+%|连带|一般保证|没有履行|暂无")
 # What a twin may gain, and why.
 GAINS = {"利息": ("2026年4月30日", "the reservation names the balance's day"),
@@ -81,7 +87,9 @@ def application_of(officer, suit):
     if "act" not in offer:
         return None
     staff = SimpleNamespace(must_send=lambda *request: ask(officer, *request))
-    motion = motions.draft(staff, suit, "enforcement", property="银行存款")
+    granted = {one["key"]: "支持" for one in offer["act"]["fields"] if "priority" in one["key"]}
+    motion = motions.draft(staff, suit, "enforcement", property="银行存款", all_due="已全部到期",
+                           **granted)
     text = pdf_text(ask(officer, f"{motions.motion_api_path(motion)}/papers/1"))
     return text, float(re.search(r"合计([\d,.]+)元", text)[1].replace(",", ""))
 

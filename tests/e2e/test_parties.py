@@ -98,6 +98,8 @@ class Loan:
         self.edit("correct", "defendant", role="保证人", kind="个人", name=person.name,
                   number=person.number, address=ADDRESS, why="漏记")
         self.people.append(person)
+        if self.is_imported_case:
+            self.defendants.append(person)
 
     def deal_states(self, dice):
         """Every state occurs, and chance says for whom."""
@@ -170,9 +172,10 @@ class Loan:
         people = officer.must_send(f"loans/{self.id}/records")["people"]
         self.check_names("the loan's page", str(people), self.names(SUED, UNSUED))
         for person in self.guarantors:
-            found = officer.must_send("loans/find", {"text": person.number})["loans"]
-            marks = {"录入有误" in row["found_in"] for row in found}
-            self.check("a search says who is struck out", marks <= {person.state == STRUCK}, found)
+            found = {number for number in (person.number, *person.former_numbers)
+                     if officer.must_send("loans/find", {"text": number})["loans"]}
+            self.check("only a party's present number finds the loan",
+                       found == ({person.number} if person.state != STRUCK else set()), found)
         if self.has_complaint_at_court:
             return
         rows = officer.must_send(f"suits/{self.id}/days")["rows"]

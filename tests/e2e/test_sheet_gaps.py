@@ -51,7 +51,7 @@ class Desk:
 
     def application(self, contract):
         suit = self.suit(contract)["reference"]
-        path = motion_api_path(draft(self.officer, suit, "enforcement"))
+        path = motion_api_path(draft(self.officer, suit, "enforcement", all_due="已全部到期"))
         return "".join(pdf_text(self.officer.must_send(f"{path}/papers/1")).split())
 
 

@@ -63,7 +63,7 @@ def check_orders(bank):
         sheets = {"诉讼": [ledger(n)], "查封": [freeze(n, "槐安路房产"), freeze(n, "工资账户")],
                   "被告": [defendant(n, FIRST, "连带保证人"), defendant(n, BORROWER, "借款人"),
                          defendant(n, SPOUSE, "共同借款人", 联系电话="15430000002"),
-                         defendant(n, SECOND, "抵押人")]}
+                         defendant(n, SECOND, "第三人")]}
         one, items = upload(bank, {name: sheets[name] for name in order})
         check(f"{order} gives one new case", [item["verdict"] for item in items] == ["new"]
               and "不列为被告" in str(items[0]["notices"]), items)

@@ -3,7 +3,7 @@ app_sources += files(
   'court_visible_fields.c',
   'record_certificate_for_court.c',
   'claim_from_disclosed_records.c',
-  'find_loans.c',
+  'searchable_loan.c',
   'find_unmatched_loan_records.c',
   'imported_twin.c',
   'issue_voucher.c',

@@ -11,7 +11,7 @@ enum gz_err lookup_hash_matter(const struct bank *bank, struct bytes source, str
 void        lookup_hash_loan(const struct bank *bank, struct bytes number, uint8_t out[HASH_SIZE]);
 /* An original, by its SM3. */
 void        lookup_hash_file(const struct bank *bank, struct hash sm3, uint8_t out[HASH_SIZE]);
-/* A name or number, or a part of one, as staff seek it (app/loan/find_loans.h). */
+/* A name or number, or a part of one, as staff seek it (suit/find_loans.h). */
 int64_t     lookup_hash_sought(const struct bank *bank, struct bytes text);
 /* A person, by the number of his identity card; a last x may be small. */
 void        lookup_hash_person(const struct bank *bank, struct bytes id_number,

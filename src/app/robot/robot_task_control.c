@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "app/audit_note.h"
-#include "app/loan/find_loans.h"
+#include "app/loan/searchable_loan.h"
 #include "app/loan/loan_access_checker.h"
 #include "app/record/loan_number.h"
 #include "app/record/loan_text_encryption.h"
@@ -239,7 +239,7 @@ static enum gz_err queue_data_collection_for_loan(const struct robot_task_contex
                                                                      : order.earliest_start_ms,
                                         refusal_reason);
     /* An old system finds a loan only by its exact number. */
-    TRY(loan_search_recorded_number(o->bank, o->db, order.matter_id, typed_no, &number));
+    TRY(searchable_loan_recorded_number(o->bank, o->db, order.matter_id, typed_no, &number));
     order.contract_no = buf_bytes(&number);
     DEFER(json_unref) json_t *parameters = json_pack("{s:s%}", "合同编号", number.p, number.n);
     order.parameters = parameters;

@@ -33,7 +33,7 @@ static const char usage[] =
     "  submit        核对通过的，提交复核；show 预览待复核的批次\n"
     "  list          各批次的状态和导入进度\n"
     "  --mapping     指定各列的映射\n"
-    "  --confirm     已核对预览中的欠款构成，以及金额和利率的单位；列名相同的台账此后沿用\n"
+    "  --confirm     已核对预览中的欠款构成、单位，且“担保人”均为保证人；列名相同的台账此后沿用\n"
     "  --debt        表中没有合计而有几列可能是利息的，按本行系统填写预览所指贷款的欠款；\n"
     "                与表中各项之和不符而仍要导入的，加 --reason 写明理由\n"
     "  --total       表中欠款合计的列名；没有一列是全部欠款的，写 --total ''\n"
@@ -262,8 +262,9 @@ static void print_draft(const json_t *draft)
 static void print_open_questions(const json_t *asks)
 {
     static const char *const remedies[][2] = {
-        {"confirmation", "金额待确认：请核对预览中的欠款构成和单位，无误的加 --confirm；"
-                         "有误的，请修改列名，或用 --mapping 指定各列"},
+        {"confirmation",
+         "各列待确认：请核对预览中的欠款构成、单位和担保人的身份，无误的加 --confirm；"
+         "有误的，请修改列名，或用 --mapping 指定各列"},
         {"debt", "欠款待确认：请按本行系统查出预览所指贷款的欠款，加 --debt 编号=金额；"
                  "不符的，请修改列名，或用 --mapping 指定各列；仍要导入的，加 --reason 理由"},
         {"total", "欠款与表中的合计不符：请核对金额和各列；合计是另一列的，用 --total 列名 指定；"

@@ -640,6 +640,7 @@ static const char *const bank_steps[] = {
     schema_memo_reminders, schema_histories_before_70, schema_branches_of_cases,
     schema_edited_customers, schema_written_balances, schema_stored_format,
     schema_histories_before_75,
+    schema_sought_parties,
 };
 
 /* The migration steps of the courts' database: a bank's record tables, plus those for filings. */

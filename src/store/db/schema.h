@@ -70,7 +70,7 @@ extern const char schema_edited_customers[];
 extern const char schema_notice_letters[];
 extern const char schema_procedures[], schema_loan_memos[], schema_memo_reminders[];
 extern const char schema_branches_of_cases[];
-extern const char schema_suit_handovers[];
+extern const char schema_suit_handovers[], schema_sought_parties[];
 /* The bank's migration step for to-do items (schema_todo_assignments.c). */
 extern const char schema_todo_assignments[];
 /* The bank's migration step for counters of table changes (schema_change_counters.c). */

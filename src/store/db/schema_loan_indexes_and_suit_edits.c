@@ -101,6 +101,13 @@ const char schema_loan_index[] =
     ") STRICT;"
     "INSERT INTO label_feed VALUES (1, 0);";
 
+/* The index also holds the parties that a ledger or staff's edits name. The job adds those that are
+ * stored already: all edits, and the ledgers that it had passed. */
+const char schema_sought_parties[] =
+    "ALTER TABLE label_feed ADD COLUMN after_edit INTEGER NOT NULL DEFAULT 0;"
+    "ALTER TABLE label_feed ADD COLUMN ledgers_until INTEGER NOT NULL DEFAULT 0;"
+    "UPDATE label_feed SET ledgers_until = after_record;";
+
 /* Creates the history of changes made on the settings page (store/litigation/setting_change.h). */
 const char schema_setting_changes[] =
     "CREATE TABLE setting_change ("

@@ -42,7 +42,7 @@ enum gz_err loan_index_put(struct db *db, const struct indexed_loan *loan)
 {
     int64_t had = 0;
     TRY(read_last_indexed_record_id(db, loan->id, &had));
-    if (had >= loan->as_of) return GZ_OK;
+    if (had > loan->as_of) return GZ_OK;
     if (had != 0)
         TRY(DB_RUN(db, "DELETE FROM loan_key WHERE part = ?1 / 256 AND loan_id = ?1", loan->id));
     for (size_t i = 0; i < loan->keys_n; i++)
@@ -97,21 +97,21 @@ enum gz_err loan_index_visit_branches(struct db *db, loan_branch_visitor visit, 
 
 /* --- finding the loans to index --------------------------------------------------------------- */
 
-static enum gz_err choose_next_record_range_to_index(struct db                   *db,
-                                                     struct unindexed_loan_batch *out)
+/* Each row has an id and a loan. Sets *last to the id of the row that fills the batch. */
+static enum gz_err add_loans_of_rows(struct statement *q, struct unindexed_loan_batch *out,
+                                     int64_t *last)
 {
-    static const char sql[] =
-        "SELECT after_record, (SELECT coalesce(max(id), 0) FROM record) FROM label_feed";
-    DB_FIRST_ROW(q, db, sql);
-    *out = (struct unindexed_loan_batch){.after_record_id = column_i64(&q, 0),
-                                         .newest_record_id = column_i64(&q, 1)};
-    out->last_record_id = out->newest_record_id - out->after_record_id > LOAN_INDEX_RECORDS
-                              ? out->after_record_id + LOAN_INDEX_RECORDS
-                              : out->newest_record_id;
-    return GZ_OK;
+    enum gz_err e = GZ_OK;
+    while (out->n < LOAN_INDEX_BATCH && (e = statement_row(q)) == GZ_OK) {
+        size_t at = 0;
+        while (at < out->n && out->loan_ids[at] != column_i64(q, 1)) at++;
+        if (at == out->n) out->loan_ids[out->n++] = column_i64(q, 1);
+        if (out->n == LOAN_INDEX_BATCH) *last = column_i64(q, 0);
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err loan_index_find_unindexed_loans(struct db *db, struct unindexed_loan_batch *out)
+static enum gz_err add_loans_with_new_records(struct db *db, struct unindexed_loan_batch *out)
 {
     // clang-format off
     static const char sql[] =
@@ -121,19 +121,85 @@ enum gz_err loan_index_find_unindexed_loans(struct db *db, struct unindexed_loan
         " AND NOT EXISTS (SELECT 1 FROM loan_label l WHERE l.loan_id = " LOAN_OF("r.matter_id")
         " AND l.as_of >= r.id) ORDER BY r.id";
     // clang-format on
-    enum gz_err e = GZ_OK;
-    TRY(choose_next_record_range_to_index(db, out));
-    DB_QUERY(q, db, sql, out->after_record_id, out->last_record_id);
-    while (out->n < LOAN_INDEX_BATCH && (e = statement_row(&q)) == GZ_OK) {
-        size_t at = 0;
-        while (at < out->n && out->loan_ids[at] != column_i64(&q, 1)) at++;
-        if (at == out->n) out->loan_ids[out->n++] = column_i64(&q, 1);
-        if (out->n == LOAN_INDEX_BATCH) out->last_record_id = column_i64(&q, 0);
-    }
-    return e == GZ_MISSING ? GZ_OK : e;
+    const int64_t after = out->last_record_id;
+    if (after >= out->newest_record_id) return GZ_OK;
+    out->last_record_id = out->newest_record_id - after > LOAN_INDEX_RECORDS
+                              ? after + LOAN_INDEX_RECORDS
+                              : out->newest_record_id;
+    DB_QUERY(q, db, sql, after, out->last_record_id);
+    return add_loans_of_rows(&q, out, &out->last_record_id);
 }
 
-enum gz_err loan_index_set_last_indexed_record_id(struct db *db, int64_t record_id)
+static enum gz_err add_edited_loans(struct db *db, struct unindexed_loan_batch *out)
 {
-    return DB_RUN(db, "UPDATE label_feed SET after_record = max(after_record, ?)", record_id);
+    // clang-format off
+    static const char sql[] =
+        "SELECT e.id, " LOAN_OF("e.matter_id") " FROM loan_mending e"
+        " WHERE e.id > ? AND e.id <= ? ORDER BY e.id LIMIT ?";
+    // clang-format on
+    const int64_t after = out->last_edit_id;
+    if (after >= out->newest_edit_id || out->n == LOAN_INDEX_BATCH) return GZ_OK;
+    out->last_edit_id = out->newest_edit_id - after > LOAN_INDEX_RECORDS
+                            ? after + LOAN_INDEX_RECORDS
+                            : out->newest_edit_id;
+    DB_QUERY(q, db, sql, after, out->last_edit_id, (int64_t)LOAN_INDEX_RECORDS);
+    return add_loans_of_rows(&q, out, &out->last_edit_id);
+}
+
+/* A loan has one ledger for each of its few imported suits, so the limit holds a whole batch. */
+static enum gz_err add_earlier_ledgers(struct db *db, struct unindexed_loan_batch *out)
+{
+    // clang-format off
+    static const char sql[] =
+        "SELECT r.id, " LOAN_OF("r.matter_id") " FROM record r"
+        " WHERE r.kind = 'case.ledger' AND r.id <= ? ORDER BY r.id DESC LIMIT ?";
+    // clang-format on
+    int64_t last = 1;
+    if (out->ledgers_until == 0 || out->n == LOAN_INDEX_BATCH) return GZ_OK;
+    DB_QUERY(q, db, sql, out->ledgers_until, (int64_t)LOAN_INDEX_RECORDS);
+    TRY(add_loans_of_rows(&q, out, &last));
+    out->ledgers_until = last - 1;
+    return GZ_OK;
+}
+
+static enum gz_err read_position(struct db *db, struct unindexed_loan_batch *out)
+{
+    static const char sql[] = "SELECT (SELECT coalesce(max(id), 0) FROM record),"
+                              " (SELECT coalesce(max(id), 0) FROM loan_mending),"
+                              " after_record, after_edit, ledgers_until FROM label_feed";
+    DB_FIRST_ROW(q, db, sql);
+    *out = (struct unindexed_loan_batch){.newest_record_id = column_i64(&q, 0),
+                                         .newest_edit_id = column_i64(&q, 1),
+                                         .last_record_id = column_i64(&q, 2),
+                                         .last_edit_id = column_i64(&q, 3),
+                                         .ledgers_until = column_i64(&q, 4)};
+    return GZ_OK;
+}
+
+static bool is_behind(const struct unindexed_loan_batch *b)
+{
+    return b->last_record_id < b->newest_record_id || b->last_edit_id < b->newest_edit_id ||
+           b->ledgers_until > 0;
+}
+
+enum gz_err loan_index_find_unindexed_loans(struct db *db, struct unindexed_loan_batch *out)
+{
+    TRY(read_position(db, out));
+    out->moves_on = is_behind(out);
+    TRY(add_loans_with_new_records(db, out));
+    TRY(add_edited_loans(db, out));
+    TRY(add_earlier_ledgers(db, out));
+    out->is_more = is_behind(out);
+    return GZ_OK;
+}
+
+enum gz_err loan_index_note_batch(struct db *db, const struct unindexed_loan_batch *batch)
+{
+    static const char sql[] =
+        "UPDATE label_feed SET after_record = max(after_record, ?),"
+        " after_edit = max(after_edit, ?), ledgers_until = min(ledgers_until, ?)";
+    struct unindexed_loan_batch now;
+    TRY(read_position(db, &now));
+    if (now.newest_edit_id != batch->newest_edit_id) return GZ_CONFLICT;
+    return DB_RUN(db, sql, batch->last_record_id, batch->last_edit_id, batch->ledgers_until);
 }

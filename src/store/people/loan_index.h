@@ -1,7 +1,7 @@
 /* The index by which staff search for loans. It holds keyed hashes of each loan's names and numbers
- * (app/loan/find_loans.h), and the loan's lender and contract template. A background job fills it
- * from the records. A loan's rows are deleted when its keys are destroyed.
- * The index is partitioned by ranges of loan IDs, so that inserts for new loans touch few database
+ * (app/litigation/suit/find_loans.h), and the loan's lender and contract template. A background job
+ * fills it from the records and edits. A loan's rows are deleted when its keys are destroyed. The
+ * index is partitioned by ranges of loan IDs, so that inserts for new loans touch few database
  * pages. A search queries every partition. */
 #pragma once
 #include "store/db/db.h"
@@ -22,7 +22,7 @@ struct indexed_loan {
     const int64_t                  *keys;
     size_t                          keys_n;
 };
-/* Replaces the loan's entries in the search index, unless the stored ones are at least as new.
+/* Replaces the loan's entries in the search index, unless the stored ones are newer.
  * Requires a transaction. */
 enum gz_err loan_index_put(struct db *db, const struct indexed_loan *loan);
 /* Removes a loan's entries from the search index. Requires a transaction. */
@@ -39,15 +39,19 @@ typedef enum gz_err (*loan_template_count_visitor)(void                         
 enum gz_err loan_index_count_by_template(struct db *db, loan_template_count_visitor visit,
                                          void *ctx);
 
-/* The next loans to add to the search index: those with a contract, party, drawdown or correction
- * record that is not indexed yet. At most LOAN_INDEX_RECORDS records are examined for one batch. */
+/* The next loans to index. First come those with a contract, party, drawdown, ledger or correction
+ * record that is not indexed yet, of which at most LOAN_INDEX_RECORDS are examined. Then come those
+ * that staff have edited, and last the imported cases whose parties an earlier release left out. */
 struct unindexed_loan_batch {
-    /* The batch covers the record IDs after after_record_id, up to and including last_record_id. */
-    int64_t after_record_id, last_record_id, newest_record_id;
+    int64_t newest_record_id, newest_edit_id;
+    /* With this batch the index has the records and edits up to the first two, and the ledgers
+     * after the third. */
+    int64_t last_record_id, last_edit_id, ledgers_until;
+    bool    moves_on, is_more;
     size_t  n;
     int64_t loan_ids[LOAN_INDEX_BATCH];
 };
 enum gz_err loan_index_find_unindexed_loans(struct db *db, struct unindexed_loan_batch *out);
-/* Records that the loan search index includes all records up to record_id. Requires a
- * transaction. */
-enum gz_err loan_index_set_last_indexed_record_id(struct db *db, int64_t record_id);
+/* Notes that the batch is indexed. Requires a transaction. GZ_CONFLICT: an edit was made since the
+ * batch was found, which somebody else may have indexed, so its entries must not be written. */
+enum gz_err loan_index_note_batch(struct db *db, const struct unindexed_loan_batch *batch);

@@ -10,7 +10,8 @@ PLAIN_ANSWERS = {"runs_until": "实际清偿之日", "fee_bearers": "各被告",
                  "day_base": "360", "termination": "不予支持", "other_claims": "无"}
 CLAIMED = ("principal", "interest", "penalty", "compound", "costs", "counted_until", "day_base",
            "other")
-LIABILITIES = {"debtor": "还款", "joint": "连带责任", "general": "一般保证"}
+LIABILITIES = {"debtor": "还款", "joint": "连带责任", "general": "一般保证",
+               "thing": "以担保财产为限"}
 
 
 def is_shown(field, values):

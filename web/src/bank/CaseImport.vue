@@ -59,7 +59,7 @@ const lacking = computed(() => {
   const wrong = sheets.flatMap((s) => s.questions).find(({ fault }) => fault)
   if (missing.length) return `请指定哪一列是：${missing.join('、')}。`
   if (wrong) return `${wrong.label}：${wrong.fault}`
-  if (unconfirmed) return `还有 ${unconfirmed} 列待核对：请核对单位，勾选“已核对”。`
+  if (unconfirmed) return `还有 ${unconfirmed} 列待核对：请核对含义和单位，勾选“已核对”。`
   const debt = sheets.find((s) => s.debt?.needs_confirmation)?.debt
   if (!debt) return ''
   if (!debt.question) return '欠款的各列待核对：请核对“欠款构成”中的算式，勾选“已核对”。'

@@ -144,7 +144,7 @@ const fetchAllMatchingSuits = async () =>
       v-if="found?.is_behind"
       kind="partial"
       title="结果可能不完整"
-      says="新导入的贷款几分钟后才能查到。请稍后再查，或输入完整的合同号。"
+      says="部分贷款和案件的当事人尚未编入索引。请几分钟后再查，或输入完整的合同号。"
     />
     <section v-if="found && loans.length" class="panel wide" tabindex="0" aria-label="贷款查询结果">
       <table class="sheet">

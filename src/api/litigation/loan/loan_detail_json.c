@@ -269,7 +269,7 @@ static void add_parties_without_record(const struct loan_facts *f, const struct 
             p->ledger_key[0] != 0 ? ledger : loan_contract_or_ledger(f);
         const enum obligation_ground ground = loan_obligations_main_ground(o, p);
         if (r == NULL || p->is_only_in_contract || p->is_mistaken ||
-            loan_obligations_has_record(f, p))
+            !loan_parties_has_unrecorded_role(f, o, p))
             continue;
         const bool has_signed =
             ground != GROUNDS && !loan_obligations_find(o, p, ground)->is_inherited;

@@ -9,10 +9,9 @@
 #include "app/evidence/export_loan_records.h"
 #include "app/litigation/history/views/suit_at_court.h"
 #include "app/litigation/judged/print_recovered_payments.h"
-#include "app/litigation/suit/loan_parties.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/loan_turn.h"
-#include "app/loan/find_loans.h"
+#include "app/litigation/suit/find_loans.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/loan/loan_memo_masking.h"
 #include "base/beijing.h"
@@ -41,19 +40,6 @@ static void loan_and_suit_search_fini(struct loan_and_suit_search *x)
     wiped_buf_fini(&x->normalised_query);
 }
 
-/* The records of somebody who was struck out stay, and staff may need to find them. */
-static enum gz_err describe_match(const struct litigation_context *l, const struct loan_facts *f,
-                                  const struct loan_search_match *match, struct buf *out)
-{
-    DEFER(loan_obligations_fini) struct loan_obligations o = {0};
-    const struct voucher_record *r = loan_record_by_evidence_number(f, match->evidence_number);
-    TRY(buf_add(out, match->display_text));
-    if (r == NULL || !bytes_eq(r->kind, BYTES_LIT("loan.party"))) return GZ_OK;
-    TRY(loan_parties_read(l->bank, l->db, f, &o));
-    const struct loan_person *p = loan_obligations_person_of_record(&o, f, r);
-    return buf_add_str(out, p != NULL && p->is_mistaken ? "（录入有误，不是当事人）" : "");
-}
-
 /* Appends a matching loan. It is listed even if not all of its records can be read. */
 static enum gz_err add_loan_to_search_results(void *ctx, const struct loan_facts *named,
                                               const struct loan_search_match *match)
@@ -64,10 +50,8 @@ static enum gz_err add_loan_to_search_results(void *ctx, const struct loan_facts
     const bool                               is_whole =
         loan_facts_read_with_unpublished_records(x->l->bank, x->l->db, false,
                                                  bytes_str(named->matter), &all, &why) == GZ_OK;
-    DEFER(wiped_buf_fini) struct buf found_in = {0};
-    TRY(describe_match(x->l, named, match, &found_in));
     json_t *row = loan_row_json(x->l, is_whole ? &all : named, is_whole, x->today);
-    json_member_set(row, "found_in", buf_bytes(&found_in));
+    json_member_set(row, "found_in", match->display_text);
     if (match->masked_field != NULL)
         json_object_set_new(row, "reveal",
                             json_pack("{ss ss% ss}", "loan", named->matter, "record",

@@ -5,6 +5,7 @@
 #include "api/sensitive_action_checks.h"
 #include "app/audit_note.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
+#include "app/litigation/suit/sought_values.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/people/export_approval.h"
 #include "app/people/field_unmasking_limit.h"
@@ -33,8 +34,9 @@ static enum gz_err acquire_litigation_context(void *ctx, struct page_call *call,
 
 static enum gz_err read_field_to_reveal(const struct litigation_context *l,
                                         const struct page_call *call, struct loan_facts *f,
-                                        struct bytes *text)
+                                        struct sought_values *values, struct bytes *text)
 {
+    const char        *field = json_member_str(call->body, "field");
     const struct bytes handle = bytes_str(json_member_str(call->body, "loan"));
     const struct bytes record = json_member_bytes(call->body, "record");
     int64_t            id;
@@ -43,7 +45,11 @@ static enum gz_err read_field_to_reveal(const struct litigation_context *l,
     TRY(loan_facts_read_searchable_records(l->bank, l->db, handle, f));
     const struct voucher_record *r =
         record.n == 0 ? loan_first_contract(f) : loan_record_by_evidence_number(f, record);
-    *text = loan_field_value(f, r, json_member_str(call->body, "field"));
+    *text = loan_field_value(f, r, field);
+    if (text->n == 0 && record.n == 0) TRY(sought_values_read(l->bank, l->db, f, values));
+    POOL_EACH(v, *values)
+        if (v->record.n == 0 && v->mask != MASK_NONE && strcmp(v->field, field) == 0)
+            *text = v->text;
     return text->n == 0 ? GZ_MISSING : GZ_OK;
 }
 
@@ -51,6 +57,7 @@ static enum gz_err post_reveal_masked_field(void *ctx, struct page_call *call, j
 {
     DEFER(litigation_context_release) struct litigation_context *l = NULL;
     DEFER(loan_facts_fini) struct loan_facts                     f = {0};
+    DEFER(sought_values_fini) struct sought_values               values = {0};
     DEFER(buf_fini) struct buf                                   reason = {0};
     struct bytes                                                 text = {0};
     /* Revealing a masked field always needs a stated reason. The generic access check demands one
@@ -60,7 +67,7 @@ static enum gz_err post_reveal_masked_field(void *ctx, struct page_call *call, j
     if (!text_says_something(buf_bytes(&reason)))
         return sensitive_action_write_refusal(call, VERDICT_REASON, "请选择查看理由");
     TRY(acquire_litigation_context(ctx, call, &l));
-    TRY(add_reason_to_client_error(call, read_field_to_reveal(l, call, &f, &text),
+    TRY(add_reason_to_client_error(call, read_field_to_reveal(l, call, &f, &values, &text),
                                    "贷款或字段不存在，或属于其他支行"));
     const enum gz_err e = count_unmasking_against_limit(l->db, call->who.id, call->now);
     if (e == GZ_LIMIT)

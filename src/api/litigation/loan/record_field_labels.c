@@ -11,7 +11,7 @@ static const char *const internal_fields[][2] = {
     {"case.exhibit", "records terms"},
     {"case.judgment",
      "event runs instalments on_default delay liable way runs_until bases accrues operative"},
-    {"case.ledger", "parties assignment"},
+    {"case.ledger", "parties securities assignment"},
     {"case.scan", "read.fields"},
     {"evidence.correction", "field"},
     {"image.recognition", "read.fields"},

@@ -9,7 +9,7 @@
 #include "app/litigation/settings/first_settings.h"
 #include "app/litigation/settings/lacking_settings.h"
 #include "app/litigation/settings_shelf.h"
-#include "app/loan/find_loans.h"
+#include "app/litigation/suit/find_loans.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/settings_rows.h"
 #include "base/refusal.h"
@@ -321,6 +321,8 @@ static enum gz_err remove_chosen_branch(const struct litigation_context *l, stru
                                         const json_t *places, struct settings_change_request *c)
 {
     DEFER(json_unref) json_t *removable = removable_branches(&call->permit, places);
+    bool                      is_behind;
+    TRY(loan_search_index_update_if_writable(l->bank, l->db, &is_behind));
     c->scope_names = json_object_get(removable, json_member_str(call->body, "branch"));
     if (c->scope_names != NULL) return settings_remove_branch(l, c, &call->why);
     return refuse(&call->why, GZ_CONFLICT, "该支行已删除、已有贷款，或不由您管理：请刷新页面");

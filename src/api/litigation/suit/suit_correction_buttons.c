@@ -62,6 +62,7 @@ void correction_add_form_button(const struct next_draft_preview *m, struct corre
     struct correction_form    form;
     char                      key[2 * KEY_DIGEST_SIZE + 1];
     if (m->suit == NULL || !correction_form_get(o.form_name, o.fact, &form)) return;
+    correction_form_fit_to_loan(&form, &m->facts);
     json_object_set_new(with, "form", json_string(o.form_name));
     (void)json_object_set(with, "shown", draft_value_replaced_by_correction(m, with));
     derive_button_key_from_fixed_fields(with, key);
@@ -359,6 +360,11 @@ void correction_add_buttons_for_suit_field(const struct next_draft_preview *m, c
             add_link_to_suit_settings(m, json_pointer, actions);
 }
 
+static bool is_borrower(const json_t *defendant)
+{
+    return json_member_is(defendant, "role", "borrower");
+}
+
 static bool screening_names_defendant(const struct screening_result *finding,
                                       const json_t                  *defendant)
 {
@@ -378,8 +384,7 @@ static void add_form_buttons_for_named_defendants(const struct next_draft_previe
     json_array_foreach(defendants, i, d) names_any |= screening_names_defendant(finding, d);
     json_array_foreach(defendants, i, d) {
         const bool is_alone =
-            i == 0 && strcmp(json_member_str(d, "role"), "borrower") == 0 &&
-            strcmp(json_member_str(json_array_get(defendants, 1), "role"), "borrower") != 0;
+            i == 0 && is_borrower(d) && !is_borrower(json_array_get(defendants, 1));
         if (names_any && !screening_names_defendant(finding, d)) continue;
         for (const char *const *form = forms; *form != NULL; form++)
             if (!is_alone || strcmp(*form, "unsued") != 0)

@@ -10,6 +10,7 @@
 #include "app/litigation/correction/correction_history.h"
 #include "app/litigation/draft/suit_fact_provenance.h"
 #include "app/litigation/suit/compose_suit.h"
+#include "app/litigation/suit/ledger_securities.h"
 #include "app/litigation/suit/records_cited_by_exhibit.h"
 #include "app/litigation/suit/apply_record_corrections.h"
 #include "app/litigation/suit/suit_manual_edits.h"
@@ -17,15 +18,18 @@
 #include "app/loan/loan_paper.h"
 #include "base/beijing.h"
 #include "base/refusal.h"
+#include "base/words.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/suit_draft_state.h"
 
 struct fact_correction_page_state {
     struct next_draft_preview draft;
     json_t                   *correction_history, *fact_sources;
     const json_t             *drafted_evidence; /* The evidence of the last draft, or NULL. */
     const json_t             *settings;
+    json_t                   *defendants, *named_evidence; /* of the next draft; borrowed */
     bool                      may_correct;
 };
 
@@ -73,6 +77,13 @@ static struct fact_row_on_correction_page add_row_to_facts_section(
     return (struct fact_row_on_correction_page){shown, value, add_empty_actions_array(p, shown)};
 }
 
+/* Returns NULL unless this row of the correction history is about the field, and "" for a field of
+ * the suit itself. */
+static const char *party_corrected_in(const json_t *row, const char *field_name)
+{
+    return json_member_is(row, "member", field_name) ? json_member_str(row, "party") : NULL;
+}
+
 /* Returns the latest row of the correction history about this field of the defendant, or of the
  * suit if `defendant` is NULL. */
 static json_t *find_latest_correction_of_field(const struct fact_correction_page_state *p,
@@ -80,8 +91,8 @@ static json_t *find_latest_correction_of_field(const struct fact_correction_page
 {
     json_t *found = NULL;
     JSON_EACH(row, p->correction_history) {
-        const char *key = json_member_str(row, "party");
-        if (strcmp(json_member_str(row, "member"), field_name) == 0 &&
+        const char *key = party_corrected_in(row, field_name);
+        if (key != NULL &&
             (defendant == NULL ? key[0] == 0
                                : next_draft_find_defendant(&p->draft, key) == defendant))
             found = row;
@@ -117,6 +128,7 @@ static bool is_shown_value_from_correction(struct fact_row_on_correction_page en
 static void set_source_of_displayed_fact(struct fact_row_on_correction_page entry,
                                          json_t *correction, const json_t *source)
 {
+    const char *system = json_member_str(source, "system");
     if (json_string_length(entry.value) == 0) return;
     if (is_shown_value_from_correction(entry, correction))
         json_object_set(entry.json, "changed", correction);
@@ -124,8 +136,7 @@ static void set_source_of_displayed_fact(struct fact_row_on_correction_page entr
     else
         json_object_set_new(entry.json, "source",
                             json_sprintf("%s记录%s%s", json_member_str(source, "record"),
-                                         json_member_bytes(source, "system").n > 0 ? "，" : "",
-                                         json_member_str(source, "system")));
+                                         system[0] != 0 ? "，" : "", system));
 }
 
 /* Returns the loan record from which a defendant's field comes. Returns NULL if `value` differs
@@ -139,7 +150,7 @@ static const json_t *defendant_field_source(const struct fact_correction_page_st
     return value == NULL || json_equal(json_object_get(source, "value"), value) ? source : NULL;
 }
 
-/* Names the imported ledger as the source of an uncorrected value, if its parties have `text`. */
+/* Names the imported ledger as the source of an uncorrected value, if it has `text`. */
 static void set_ledger_as_source(const struct fact_correction_page_state *p,
                                  struct fact_row_on_correction_page entry, const json_t *correction,
                                  const char *text)
@@ -149,9 +160,11 @@ static void set_ledger_as_source(const struct fact_correction_page_state *p,
         return;
     for (size_t i = 0; i < f->rows.records_n; i++) {
         if (!record_is_current_and_of_kind(f, &f->rows.records[i], LEDGER_KIND)) continue;
-        const struct bytes parties = loan_field_value(f, &f->rows.records[i], "parties");
-        if (parties.n > 0 && memmem(parties.p, parties.n, text, strlen(text)) != NULL)
-            json_object_set_new(entry.json, "source", json_string("台账导入"));
+        for (const char *const *list = WORDS("parties", LEDGER_SECURITIES); *list != NULL; list++) {
+            const struct bytes all = loan_field_value(f, &f->rows.records[i], *list);
+            if (all.n > 0 && memmem(all.p, all.n, text, strlen(text)) != NULL)
+                json_object_set_new(entry.json, "source", json_string("台账导入"));
+        }
     }
 }
 
@@ -160,7 +173,7 @@ static void add_party_fact_to_section(const struct fact_correction_page_state   
                                       const struct correctable_party_or_suit_field *fact,
                                       struct suit_facts_section                     sheet)
 {
-    const json_t *d = json_array_get(json_object_get(p->draft.suit, "defendants"), defendant_index);
+    const json_t *d = json_array_get(p->defendants, defendant_index);
     const char   *value = json_string_value(json_path_get(d, fact->suit_field));
     /* Hide the identity number of a firm's legal representative if it is empty, because no document
      * needs it. Show it if it is set, because an invalid number blocks the documents until it is
@@ -185,7 +198,7 @@ static void add_party_fact_to_section(const struct fact_correction_page_state   
 static void add_guarantee_to_facts_section(const struct fact_correction_page_state *p,
                                            size_t defendant_index, struct suit_facts_section sheet)
 {
-    const json_t *d = json_array_get(json_object_get(p->draft.suit, "defendants"), defendant_index);
+    const json_t *d = json_array_get(p->defendants, defendant_index);
     const json_t *guarantee = json_object_get(d, "guarantee");
     if (guarantee == NULL && strcmp(json_member_str(d, "role"), "guarantor") != 0) return;
     const struct fact_row_on_correction_page entry = add_row_to_facts_section(
@@ -201,10 +214,9 @@ static void add_guarantee_to_facts_section(const struct fact_correction_page_sta
                                          guarantee != NULL ? "更正" : "填写", entry.actions);
 }
 
-static json_t *describe_defendant(const json_t *defendant)
+static json_t *describe_defendant(const json_t *defendant, const char *kind)
 {
-    const char *role = json_member_str(defendant, "role"),
-               *kind = json_member_str(defendant, "kind");
+    const char *role = json_member_str(defendant, "role");
     const char *of = json_member_str(json_object_get(defendant, "stands_for"), "name");
     return json_sprintf("%s，%s%s%s%s",
                         strcmp(role, "borrower") == 0    ? "借款人"
@@ -219,17 +231,16 @@ static json_t *describe_defendant(const json_t *defendant)
 static json_t *defendant_section_json(const struct fact_correction_page_state *p,
                                       size_t                                   defendant_index)
 {
-    const json_t *all = json_object_get(p->draft.suit, "defendants"),
-                 *d = json_array_get(all, defendant_index);
+    const json_t                   *all = p->defendants, *d = json_array_get(all, defendant_index);
     DEFER(json_unref) json_t       *label = defendant_unique_display_name(all, d);
     const bool                      is_heir = json_object_get(d, "stands_for") != NULL;
     const struct suit_facts_section sheet = suit_facts_section_new(p, json_string_value(label));
-    json_object_set_new(sheet.json, "says", describe_defendant(d));
+    const char                     *kind = json_member_str(d, "kind");
+    json_object_set_new(sheet.json, "says", describe_defendant(d, kind));
     (void)json_object_set(sheet.json, "changed", find_latest_correction_of_field(p, d, "joins"));
     for (const struct correctable_party_or_suit_field *f = party_facts;
          f < party_facts + party_facts_n; f++)
-        if (json_member_bytes(d, "kind").n > 0 &&
-            party_fact_applies_to_party_kind(f, json_member_str(d, "kind")))
+        if (kind[0] != 0 && party_fact_applies_to_party_kind(f, kind))
             add_party_fact_to_section(p, defendant_index, f, sheet);
     add_guarantee_to_facts_section(p, defendant_index, sheet);
     correction_add_defendant_form_button(&p->draft, d, "unsued", NULL, sheet.actions);
@@ -242,10 +253,8 @@ static json_t *other_defendants_section_json(const struct fact_correction_page_s
 {
     const struct suit_facts_section sheet = suit_facts_section_new(p, "其他被告");
     JSON_EACH(row, p->correction_history) {
-        const char *key = json_member_str(row, "party");
-        if (strcmp(json_member_str(row, "member"), "sued") != 0 ||
-            next_draft_find_defendant(&p->draft, key) != NULL)
-            continue;
+        const char *key = party_corrected_in(row, "sued");
+        if (key == NULL || next_draft_find_defendant(&p->draft, key) != NULL) continue;
         const struct fact_row_on_correction_page entry = add_row_to_facts_section(
             p, sheet, json_member_str(row, "name"), json_string("不列为被告"));
         set_source_of_displayed_fact(entry, row, NULL);
@@ -293,9 +302,12 @@ static json_t *assets_section_json(const struct fact_correction_page_state *p)
 {
     const struct suit_facts_section sheet = suit_facts_section_new(p, "担保物");
     JSON_EACH(asset, json_object_get(p->draft.suit, "collateral")) {
+        const struct loan_security               s = loan_obligations_decode_collateral(asset);
+        json_t                                  *added = find_correction_that_added_item(p, asset);
         const struct fact_row_on_correction_page entry = add_row_to_facts_section(
-            p, sheet, json_member_str(asset, "kind"), correction_form_display_text("thing", asset));
-        set_source_of_displayed_fact(entry, find_correction_that_added_item(p, asset), NULL);
+            p, sheet, security_wording_kinds[s.kind], correction_form_display_text("thing", asset));
+        set_source_of_displayed_fact(entry, added, NULL);
+        set_ledger_as_source(p, entry, added, s.object);
         add_button_to_correct_list_item(p, "thing", "更正", asset, entry);
         add_button_to_correct_list_item(p, "no_thing", NULL, asset, entry);
     }
@@ -389,7 +401,7 @@ static bool is_evidence_excluded(const struct fact_correction_page_state *p, con
     const struct voucher_record *r =
         loan_record_by_evidence_number(&p->draft.facts, json_member_bytes(item, "id"));
     if (suit_evidence_is_adverse_to_bank(item)) return false;
-    JSON_EACH(named, json_object_get(p->draft.suit, "evidence"))
+    JSON_EACH(named, p->named_evidence)
         if (is_same_evidence_item(p, item, named))
             return json_object_get(named, "is_unused") != NULL;
     return r != NULL && bytes_eq(voucher_recorded(r, BYTES_LIT("records_n")), BYTES_LIT("0"));
@@ -423,7 +435,7 @@ static bool is_evidence_in_draft(const struct fact_correction_page_state *p,
 static json_t *evidence_section_json(const struct fact_correction_page_state *p)
 {
     const struct suit_facts_section sheet = suit_facts_section_new(p, "补充和不采用的证据");
-    JSON_EACH(named, json_object_get(p->draft.suit, "evidence")) {
+    JSON_EACH(named, p->named_evidence) {
         const bool  is_unused = json_object_get(named, "is_unused") != NULL;
         const char *called = json_member_str(named, "called");
         if (!is_unused &&
@@ -476,18 +488,21 @@ enum gz_err suit_correctable_facts_json(const struct litigation_context *l,
                          "defendants", "others", "items", "own");
         return *out == NULL ? GZ_MEMORY : GZ_OK;
     }
+    p.defendants = json_object_get(p.draft.suit, "defendants");
+    p.named_evidence = json_object_get(p.draft.suit, "evidence");
     TRY(suit_field_source_records_json(&p.draft.facts, p.draft.suit, &p.fact_sources));
     TRY(add_provenance_of_robot_and_scan_values(p.draft.collected, p.draft.suit, p.fact_sources));
     TRY(suit_add_provenance_of_corrected_values(&p.draft.facts, p.draft.collected, p.draft.suit,
                                                 p.fact_sources));
     json_t *defendants = json_array();
-    for (size_t i = 0; i < json_array_size(json_object_get(p.draft.suit, "defendants")); i++)
+    for (size_t i = 0; i < json_array_size(p.defendants); i++)
         json_array_append_new(defendants, defendant_section_json(&p, i));
-    *out = json_pack("{s:O, s:o, s:[o, o, o], s:o, s:o, s:o, s:o}", "story", p.correction_history,
-                     "defendants", defendants, "others", other_defendants_section_json(&p),
-                     assets_section_json(&p), asset_freeze_section_json(&p), "costs",
-                     costs_section_json(&p), "evidence", evidence_section_json(&p), "items",
-                     evidence_item_actions_json(&p), "own", custom_complaint_texts_json(&p));
+    *out = json_pack(
+        "{s:O, s:o, s:[o, o, o*], s:o, s:o, s:o, s:o}", "story", p.correction_history, "defendants",
+        defendants, "others", other_defendants_section_json(&p), assets_section_json(&p),
+        suit_reference_is_entered(v->row.reference) ? NULL : asset_freeze_section_json(&p), "costs",
+        costs_section_json(&p), "evidence", evidence_section_json(&p), "items",
+        evidence_item_actions_json(&p), "own", custom_complaint_texts_json(&p));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -508,7 +523,8 @@ enum gz_err suit_facts_apply_correction(const struct litigation_context *l, stru
         r.files[r.files_n++] = file;
     }
     TRY(suit_apply_correction(l, &r, &call->why));
-    *out = json_pack("{s:s}", "says",
-                     v->row.id == 0 ? "已保存，起草时采用。" : "已保存，下一版本采用。");
+    const char *says = v->row.id == 0 ? "已保存，起草时采用。" : "已保存，下一版本采用。";
+    *out =
+        json_pack("{s:s}", "says", suit_reference_is_entered(v->row.reference) ? "已保存。" : says);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

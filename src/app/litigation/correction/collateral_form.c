@@ -66,6 +66,15 @@ static void keep_recorded_terms(const struct suit_correction_builder *x, json_t 
         json_object_set_new(asset, "in_contract", json_true());
 }
 
+/* A ledger may know the limit without its day. */
+static bool lacks_half_of_maximum(const struct suit_correction_builder *x)
+{
+    const bool has_max = correction_form_value(x, "max")[0] != 0,
+               has_day = correction_form_value(x, "fixed_on")[0] != 0;
+    return has_max != has_day &&
+           (has_day || loan_newest_record_of_kind(&x->next_draft.facts, LEDGER_KIND, 0) == NULL);
+}
+
 /* The same collateral entered for a second owner stays one item, with one claim to priority. */
 enum gz_err collateral_form_apply(struct suit_correction_builder *x)
 {
@@ -84,7 +93,7 @@ enum gz_err collateral_form_apply(struct suit_correction_builder *x)
     TRY(add_owners(x, correction_form_value(x, "owner"), &owners));
     TRY(add_owners(x, correction_form_value(x, "co_owners"), &owners));
     TRY(json_put(asset, "owner", json_of_bytes(buf_bytes(&owners))));
-    if ((correction_form_value(x, "max")[0] == 0) != (correction_form_value(x, "fixed_on")[0] == 0))
+    if (lacks_half_of_maximum(x))
         return refuse(x->why, GZ_MALFORMED,
                       "最高额担保须有“最高债权额”和“债权确定日”：请同时填写，或均不填写");
     keep_recorded_terms(x, before, asset);

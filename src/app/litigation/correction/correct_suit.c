@@ -731,6 +731,7 @@ static enum gz_err find_handler_for_correction_form(struct suit_correction_build
     if ((m->subject == CORRECTS_PARTY && x->party == NULL) ||
         !correction_form_get(m->form, x->fact, &x->form))
         return correction_refuse_concurrent_edit(x);
+    correction_form_fit_to_loan(&x->form, &x->next_draft.facts);
     *out = m;
     return strcmp(x->form.event, correction_raw_request_value(x, "act")) == 0
                ? GZ_OK

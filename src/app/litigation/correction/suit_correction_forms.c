@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/loan/loan_facts_from_records.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -249,6 +250,14 @@ bool correction_form_get(const char *key, const struct correctable_party_or_suit
     *out = forms[at];
     if (is_of_fact) configure_form_for_party_field(fact, out);
     return true;
+}
+
+void correction_form_fit_to_loan(struct correction_form *form, const struct loan_facts *f)
+{
+    if (loan_newest_record_of_kind(f, LEDGER_KIND, 0) == NULL) return;
+    for (struct form_field *field = form->fields; field->key != NULL; field++)
+        field->is_optional |=
+            spaced_list_contains_word(BYTES_LIT("signed_on months"), bytes_str(field->key));
 }
 
 /* --- formatting stored values for display ----------------------------------------------------- */

@@ -55,8 +55,12 @@ const char *complaint_custom_section_form_row(const struct complaint_custom_sect
 
 /* Copies the correction form named `key` to *out; returns false if there is none. For the generic
  * single-field form, named "fact", the argument `fact` says which field is corrected. */
-bool    correction_form_get(const char *key, const struct correctable_party_or_suit_field *fact,
-                            struct correction_form *out);
+bool correction_form_get(const char *key, const struct correctable_party_or_suit_field *fact,
+                         struct correction_form *out);
+/* The papers of a case that came from a ledger may be in an archive, and no complaint is to be
+ * written. So for a loan that has a ledger, this makes the terms optional that only one needs. */
+struct loan_facts;
+void    correction_form_fit_to_loan(struct correction_form *form, const struct loan_facts *f);
 /* Returns a stored value as a user would type it, or "" if value is NULL. A new reference. */
 json_t *correction_field_display_text(const struct form_field *f, const json_t *value);
 /* Returns the object's values for this form as "label：value；…". A new reference. */

@@ -184,9 +184,12 @@ void balance_row_complete_case(struct imported_case *given, const struct stored_
     if (order <= 0) return;
     const bool owes = imported_case_is_above_zero(given, COL_PRINCIPAL);
     for (size_t cost = COL_FEE; owes && cost <= COL_COSTS; cost++) {
-        if (import_sheet_has_column(view.sheet, cost) || !imported_case_is_above_zero(last, cost))
+        if (import_sheet_has_column(view.sheet, cost) || imported_case_has(given, cost) ||
+            !imported_case_is_above_zero(last, cost))
             continue;
         given->values[cost] = last->values[cost];
-        imported_entry_notice(item, "本表没有诉讼费或其他费用：沿用此前余额中的金额。");
+        imported_entry_notice(item, cost == COL_DAMAGES
+                                        ? "本表没有违约金：沿用此前余额中的金额。"
+                                        : "本表没有诉讼费或其他费用：沿用此前余额中的金额。");
     }
 }

@@ -17,6 +17,20 @@ enum case_column {
     COL_GUARANTOR_IDS,
     COL_GUARANTOR_HOMES,
     COL_GUARANTEES,
+    COL_GUARANTEE_MAX,
+    /* The owners' names, numbers and addresses follow their things. */
+    COL_MORTGAGED,
+    COL_MORTGAGORS,
+    COL_MORTGAGOR_IDS,
+    COL_MORTGAGOR_HOMES,
+    COL_PLEDGED,
+    COL_PLEDGORS,
+    COL_PLEDGOR_IDS,
+    COL_PLEDGOR_HOMES,
+    COL_SECURITY_SIGNED,
+    COL_SECURITY_REGISTERED,
+    COL_SECURITY_MAX,
+    COL_SECURITY_FIXED,
     COL_FILED,
     COL_ACCEPTED,
     COL_DECIDED,
@@ -41,6 +55,7 @@ enum case_column {
     COL_PENALTY,
     COL_DELAY_INTEREST,
     COL_FEE,
+    COL_DAMAGES,
     COL_COSTS,
     COL_RATE,
     COL_COMPOUND_RATE,
@@ -66,6 +81,9 @@ enum case_column {
 /* The stored words of COL_PARTY_ROLE that mean no guarantor. */
 #define ROLE_WORD_BORROWER    "borrower"
 #define ROLE_WORD_CO_BORROWER "co_borrower"
+#define ROLE_WORD_PROVIDER    "owner"
+/* Ledgers call both a guarantor and a mortgagor so. */
+#define UNCLEAR_ROLE "担保人"
 /* The stored words of COL_FREEZE_RANKS. */
 #define RANK_FIRST   "首封"
 #define RANK_WAITING "轮候"

@@ -91,7 +91,7 @@ static enum gz_err add_list_cells(struct stored_case *s, json_t *cells)
     DEFER(list_cells_fini) struct list_cells lists = {0};
     POOL_EACH(p, s->parties) {
         const char *const *of = p->party.of;
-        if (!p->is_sued || !p->party.is_guarantor ||
+        if (!p->is_sued || p->party.ground != GROUND_GUARANTOR ||
             loan_history_party_by_key(s->history, p->party.key)->is_mistaken ||
             !fits_into_list(of[PARTY_NAME], COL_GUARANTORS))
             continue;

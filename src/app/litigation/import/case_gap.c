@@ -5,6 +5,7 @@
 #include "base/wiped_buf.h"
 #include "base/words.h"
 #include "compliance/personal_numbers.h"
+#include "litigation/suit_field_schema.h"
 
 #define GIVEN(value) x->given->values[value]
 
@@ -86,6 +87,22 @@ static void drop_unusable_compound_rate(const struct gap_search *x)
                   "罚息复利不详：暂不计算复利。请补填，没有的填 0。");
 }
 
+void case_gap_take_damages_out_of_costs(struct imported_case *given, const struct stored_case *s)
+{
+    const struct imported_case *last = &s->in_force;
+    const char                 *day = given->values[COL_BALANCE_DAY];
+    if (!imported_case_is_above_zero(given, COL_DAMAGES) || imported_case_has(given, COL_COSTS) ||
+        imported_case_has(last, COL_DAMAGES) || !imported_case_is_above_zero(last, COL_COSTS) ||
+        strcmp(day, last->values[COL_BALANCE_DAY]) < 0)
+        return;
+    if (strcmp(given->values[COL_DAMAGES], last->values[COL_COSTS]) == 0)
+        given->values[COL_COSTS] = "0.00";
+    else
+        imported_case_fault(given, COL_COSTS,
+                            "未填写：此前导入的其他费用可能含违约金，请填写不含违约金的金额，"
+                            "没有的填 0");
+}
+
 /* --- parties ---------------------------------------------------------------------------------- */
 
 static void keep_as_memo(struct import_cell *cell, const char *cause)
@@ -109,12 +126,24 @@ static void drop_unclear_phones(struct import_row *row, size_t names, size_t pho
     if (!is_clear) keep_as_memo(cell, "电话不是每人一个完整的号码：只存为备注。");
 }
 
+/* Under 抵押物, a ledger may only say whether there is one. */
+static void drop_unnamed_things(struct import_cell *things)
+{
+    bool is_named = true;
+    POOL_EACH(thing, *things)
+        is_named &= !spaced_list_contains_word(BYTES_LIT("有 是 否 信用 保证 抵押 质押"),
+                                               bytes_str(*thing));
+    if (!is_named) keep_as_memo(things, "不是担保物的名称");
+}
+
 void case_gap_set_aside_party_cells(struct import_row *row)
 {
+    drop_unnamed_things(&row->cells[COL_MORTGAGED]);
+    drop_unnamed_things(&row->cells[COL_PLEDGED]);
     if (row->cells[COL_PARTY].n == 0 || row->cells[COL_PARTY_ROLE].n == 0)
         for (size_t column = COL_PARTY; column <= COL_PARTY_PHONE; column++)
             keep_as_memo(&row->cells[column],
-                         "当事人不是借款人或保证人，或名称、身份不详：只存为备注，不列为被告。");
+                         "当事人是第三人，或名称、身份不详：只存为备注，不列为被告。");
     drop_unclear_phones(row, COL_BORROWERS, COL_BORROWER_PHONES);
     drop_unclear_phones(row, COL_GUARANTORS, COL_GUARANTOR_PHONES);
     drop_unclear_phones(row, COL_PARTY, COL_PARTY_PHONE);

@@ -7,7 +7,11 @@
  * is already there, whose values fill gaps too, or NULL. */
 void case_gap_set_aside(struct imported_case *given, struct stored_case *stored,
                         struct import_row *row);
-/* Does the same for a further row, whose freezes have just been added to the case. */
+/* Earlier releases stored the column 违约金 among the costs, where it must not stay beside itself.
+ * Call this before anything is carried over from the stored balance. */
+void case_gap_take_damages_out_of_costs(struct imported_case *given, const struct stored_case *s);
+/* Does what case_gap_set_aside does for a further row, whose freezes have just been added to the
+ * case. */
 void case_gap_set_aside_freezes(struct imported_case *given, struct stored_case *stored,
                                 struct import_row *row);
 /* A new freeze's kind decides how long it may last. The thing's name often tells it, and the rank

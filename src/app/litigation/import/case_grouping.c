@@ -22,7 +22,8 @@ struct grouped_rows {
 
 /* --- comparing two rows of a contract --------------------------------------------------------- */
 
-static const size_t item_names[] = {COL_ASSETS, COL_GUARANTORS, COL_PARTY};
+static const size_t item_names[] = {COL_ASSETS,     COL_GUARANTORS, COL_PARTY,   COL_MORTGAGED,
+                                    COL_MORTGAGORS, COL_PLEDGED,    COL_PLEDGORS};
 
 static bool is_column_of_case(size_t column)
 {
@@ -30,7 +31,7 @@ static bool is_column_of_case(size_t column)
            (case_sheet_kind.columns[column].traits & COLUMN_FURTHER) == 0;
 }
 
-/* Of two rows that tell as much, one that names no freeze or party cannot be the further row. */
+/* Of two rows that tell as much, one that names no thing or party cannot be the further row. */
 static size_t weigh_row(const struct import_row *row)
 {
     size_t filled = 0, items = 0;

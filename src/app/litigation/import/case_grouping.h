@@ -1,5 +1,5 @@
 /* Finds each contract's own row among all sheets of a file, in whatever order they stand. Its other
- * rows may add freezes and parties, and repeat its cells. Any other row is a duplicate. */
+ * rows may add parties, securities and freezes, and repeat its cells. Any other is a duplicate. */
 #pragma once
 #include "app/litigation/import/case_import_check.h"
 

@@ -9,6 +9,7 @@
 #include "app/litigation/import/case_list_revision.h"
 #include "app/litigation/import/case_number_check.h"
 #include "app/litigation/import/case_rules.h"
+#include "app/litigation/import/case_security_revision.h"
 #include "app/litigation/import/contract_search.h"
 #include "app/litigation/import/imported_entry.h"
 #include "app/loan/loan_access_scope.h"
@@ -191,11 +192,12 @@ static void compare_with_records(const struct loan_history *h, struct checked_ca
     bool has_common_borrower = false, is_known = true;
     POOL_EACH(p, c->given.parties) {
         const char *key = loan_history_find_party_key(h, bytes_str(p->key));
-        is_known &= key != NULL;
-        has_common_borrower |= key != NULL && !p->is_guarantor && is_borrower(h, key);
+        const bool  owes = p->ground != GROUND_PROVIDER;
+        is_known &= key != NULL || !owes;
+        has_common_borrower |= key != NULL && p->ground == GROUND_BORROWER && is_borrower(h, key);
         c->given.row_in_hand = p->row;
         if (key != NULL) p->key = key;
-        else if (h->parties.n > 0)
+        else if (owes && h->parties.n > 0)
             FAULT(imported_case_party_cell(p, PARTY_NAME),
                   "与系统中该合同的当事人不符：请核对名称和证件号码，漏记的先在贷款详情页补录");
     }
@@ -212,8 +214,8 @@ static void compare_with_records(const struct loan_history *h, struct checked_ca
         FAULT(COL_FILED, "早于系统中的放款日：请核对日期和合同编号");
 }
 
-/* A sheet of defendants or freezes may repeat the case number, but only a ledger shows that there
- * is a suit. */
+/* A sheet of defendants, securities or freezes may repeat the case number, but only a ledger shows
+ * that there is a suit. */
 static bool only_adds_to_case(const struct checked_case *c)
 {
     const struct import_place at = c->row->place;
@@ -221,7 +223,9 @@ static bool only_adds_to_case(const struct checked_case *c)
     if (!import_sheet_has_column(at.sheet, COL_BORROWERS) && cells[COL_PARTY].n == 0) return true;
     if (HAS(COL_COURT) || HAS(COL_PRINCIPAL) || imported_case_first_day(&c->given)[0] != 0)
         return false;
-    if (cells[COL_ASSETS].n > 0 && !import_sheet_has_column(at.sheet, COL_PRINCIPAL)) return true;
+    if (cells[COL_ASSETS].n + c->given.securities.n > 0 &&
+        !import_sheet_has_column(at.sheet, COL_PRINCIPAL))
+        return true;
     return cells[COL_PARTY].n > 0 && cells[COL_BORROWERS].n == 0;
 }
 
@@ -269,7 +273,7 @@ static bool names_only_a_loan(const struct checked_case *c)
 {
     for (size_t value = COL_NUMBERS; value < CASE_VALUES; value++)
         if (HAS(value) && value != COL_WRITTEN_OFF && value != COL_MEMO &&
-            value != COL_BORROWER_PHONES)
+            value != COL_BORROWER_PHONES && !(CASE_VALUE(value) & CASE_SECURITY_VALUES))
             return false;
     return c->stored.history != NULL && !HAS(COL_OFFICER);
 }
@@ -392,9 +396,13 @@ static void add_further_rows(struct checked_case *c, struct stored_case *stored,
         imported_case_add_row(&c->given, place->row);
         case_gap_set_aside_freezes(&c->given, stored, place->row);
         for (size_t column = 0; column < CASE_COLUMNS; column++) {
-            const char *cause = place->row->cells[column].set_aside;
-            if (cause != NULL && (case_sheet_kind.columns[column].traits & COLUMN_FURTHER) != 0)
-                imported_entry_notice(item, cause);
+            const char    *cause = place->row->cells[column].set_aside;
+            const unsigned traits = case_sheet_kind.columns[column].traits;
+            if (cause == NULL || (traits & COLUMN_FURTHER) == 0) continue;
+            if ((traits & COLUMN_LENIENT) != 0)
+                cause = imported_entry_format(item, "%s%s，仅存为备注。",
+                                              imported_case_label(column), cause);
+            imported_entry_notice(item, cause);
         }
     }
     POOL_EACH(place, item->rows) check_borrower_of_party_row(c, *place);
@@ -437,10 +445,14 @@ enum gz_err case_import_check_row(struct case_import_check *x, struct checked_ca
     if (!is_compared && c->stored.history != NULL && !balance_row_shows_suit(c->row->place))
         FAULT(COL_CONTRACT,
               "该贷款没有案件，该行也没有法院、案号或诉讼日期：已起诉的请补填其中一项");
+    if (is_compared) case_gap_take_damages_out_of_costs(&c->given, &c->stored);
     if (is_compared) balance_row_complete_case(&c->given, &c->stored, item);
     case_gap_set_aside(&c->given, is_compared ? &c->stored : NULL, c->row->place.row);
     add_further_rows(c, is_compared ? &c->stored : NULL, item);
     TRY(is_compared ? compare_case(x, c, item) : check_new_case(x, c, item));
+    TRY(case_security_revision_compare(
+        x->source->l, (struct security_revision){&c->given, &c->stored, &c->revision, &c->memos},
+        item));
     TRY(collect_memos(x, c, item));
     if (is_compared) item->verdict = import_comparison_verdict(item);
     return pool_check_for_failed_allocation(&c->pool);

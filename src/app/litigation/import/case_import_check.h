@@ -18,7 +18,7 @@ struct case_row {
     bool is_other_note;    /* It names a note that no earlier row of its contract names. */
     /* The totals, and the court, that another row with one of its case numbers states too. */
     case_value_set repeated;
-    /* The rows of its contract that only add freezes or parties. They are part of its item. */
+    /* The rows of its contract that only add parties or things. They are part of its item. */
     struct {
         struct import_place *all;
         size_t               n;

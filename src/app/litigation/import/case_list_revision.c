@@ -41,25 +41,25 @@ void case_list_revision_note(struct import_item *item, size_t value, const char 
 }
 
 /* Returns why nothing of this case may be written, or NULL. */
-static const char *why_case_is_closed(const struct list_comparison *x)
+static const char *why_case_is_closed(const struct stored_case *s)
 {
-    return suit_reference_is_imported(x->stored->row.reference) ? NULL : CASE_IS_NOT_IMPORTED;
+    return suit_reference_is_imported(s->row.reference) ? NULL : CASE_IS_NOT_IMPORTED;
 }
 
-/* Lists a cell that differs. Returns whether it is to be written. */
-static bool note_if_different(const struct list_comparison *x, size_t column, const char *whose,
-                              const char *given, struct import_value in_force)
+bool case_list_revision_note_cell(const struct case_revision *r, struct import_item *item,
+                                  size_t column, const char *whose, const char *given,
+                                  struct import_value in_force)
 {
     const enum import_difference difference = import_comparison_of(given, in_force);
     const char                  *conflict = difference == VALUE_IN_CONFLICT
                                                 ? import_comparison_conflict(in_force.setter)
-                                                : why_case_is_closed(x);
+                                                : why_case_is_closed(r->stored);
     if (difference == VALUE_EQUAL) return false;
-    if (difference == VALUE_CHANGED && x->revision->is_row_outdated) conflict = ROW_IS_OUTDATED;
-    if (difference == VALUE_CHANGED && x->item->rows.n > 0 &&
-        sheet_answer_only_fills_gap(x->item->rows.all->sheet, column))
+    if (difference == VALUE_CHANGED && r->is_row_outdated) conflict = ROW_IS_OUTDATED;
+    if (difference == VALUE_CHANGED && item->rows.n > 0 &&
+        sheet_answer_only_fills_gap(item->rows.all->sheet, column))
         conflict = SHEET_ANSWER_KEPT_OUT;
-    case_list_revision_note(x->item, column, whose,
+    case_list_revision_note(item, column, whose,
                             (struct import_change){.before = in_force.text, given, conflict});
     return conflict == NULL;
 }
@@ -99,7 +99,8 @@ static bool has_place_of(const struct imported_party *given, const struct stored
     const struct word_letters name = letters_of(given->of[PARTY_NAME]),
                               old = letters_of(p->party.of[PARTY_NAME]);
     return 2 * words_edit_distance(&name, &old) <= old.n && given->place == p->party.place &&
-           given->is_guarantor == p->party.is_guarantor && !are_both_numbered;
+           given->ground == p->party.ground && given->ground != GROUND_PROVIDER &&
+           !are_both_numbered;
 }
 
 static bool is_paired(const struct stored_party *const *pairs, size_t n,
@@ -118,9 +119,9 @@ static const struct stored_party **pair_parties(const struct list_comparison *x)
     const size_t                n = x->given->parties.n;
     const size_t                tests_n = COUNT_OF(tests) - x->given->has_party_rows;
     const struct stored_party **pairs = pool_alloc(x->given->pool, (n + 1) * sizeof(void *));
-    size_t                      places[2] = {0};
+    size_t                      places[GROUNDS] = {0};
     POOL_EACH(p, x->stored->parties)
-        if (p->is_sued) p->party.place = ++places[p->party.is_guarantor];
+        if (p->is_sued) p->party.place = ++places[p->party.ground];
     for (size_t test = 0; pairs != NULL && test < tests_n; test++)
         for (size_t i = 0; i < n; i++)
             POOL_EACH(p, x->stored->parties)
@@ -130,28 +131,43 @@ static const struct stored_party **pair_parties(const struct list_comparison *x)
     return pairs;
 }
 
+/* Roles add up, so a provider may turn out to owe as well. Returns whether the row may go on. */
+static bool compare_role(const struct list_comparison *x, const struct imported_party *given,
+                         const struct stored_party *p, struct ledger_party_change *change)
+{
+    if (given->ground == p->party.ground || given->ground == GROUND_PROVIDER ||
+        why_case_is_closed(x->stored) != NULL)
+        return true;
+    const bool adds_role = p->party.ground == GROUND_PROVIDER && p->ledger_key[0] != 0;
+    case_list_revision_note(
+        x->item, imported_case_party_column(given, PARTY_NAME), NULL,
+        (struct import_change){
+            .before = "",
+            p->party.of[PARTY_NAME],
+            adds_role ? NULL
+                      : "此人是借款人还是保证人，与系统不一致：系统有误的，请在该案页面更正"});
+    if (adds_role) change->party.ground = given->ground;
+    return adds_role;
+}
+
 static void compare_party(const struct list_comparison *x, const struct imported_party *given,
                           const struct stored_party *p)
 {
     struct ledger_party_change change = {p->in_ledger, p};
     const char                *name = p->party.of[PARTY_NAME];
-    bool                       is_changed = false;
-    if (given->is_guarantor != p->party.is_guarantor && why_case_is_closed(x) == NULL) {
-        case_list_revision_note(
-            x->item, imported_case_party_column(given, PARTY_NAME), NULL,
-            (struct import_change){
-                .before = "",
-                name,
-                "此人是借款人还是保证人，与系统不一致：系统有误的，请在该案页面更正"});
-        return;
-    }
+    if (!compare_role(x, given, p, &change)) return;
+    bool is_changed = change.party.ground != p->in_ledger.ground;
     for (enum party_field field = 0; field < PARTY_FIELDS; field++) {
         const struct import_value in_force = {p->party.of[field], p->setters[field]};
+        /* The address in the contract of his security only fills a gap. */
+        if (given->ground > p->party.ground && field > PARTY_NUMBER && in_force.text[0] != 0)
+            continue;
         /* The list calls the borrower as the loan does, whatever staff have corrected in a suit. */
         if (field == PARTY_NAME && strcmp(given->of[field], x->stored->history->borrower) == 0)
             continue;
-        if (!note_if_different(x, imported_case_party_column(given, field),
-                               field == PARTY_NAME ? NULL : name, given->of[field], in_force))
+        if (!case_list_revision_note_cell(
+                x->revision, x->item, imported_case_party_column(given, field),
+                field == PARTY_NAME ? NULL : name, given->of[field], in_force))
             continue;
         change.party.of[field] = given->of[field];
         is_changed = true;
@@ -165,14 +181,23 @@ static void compare_party(const struct list_comparison *x, const struct imported
     POOL_APPEND(x->given->pool, x->revision->party_changes, &change);
 }
 
-/* Only a ledger's own list of parties can grow. Other records must name a party first. */
+/* Where the loan's own records list its debtors, those must name a further one first. */
+static bool are_debtors_recorded(const struct stored_case *s)
+{
+    POOL_EACH(p, s->parties)
+        if (p->ledger_key[0] == 0 &&
+            (loan_first_contract(&s->facts) != NULL || p->setters[PARTY_NAME] == SET_BY_FEED))
+            return true;
+    return false;
+}
+
 static const char *why_party_cannot_join(const struct list_comparison *x,
+                                         const struct imported_party  *given,
                                          const struct stored_party    *known)
 {
-    if (why_case_is_closed(x) != NULL) return why_case_is_closed(x);
-    POOL_EACH(p, x->stored->parties)
-        if (known == NULL && p->ledger_key[0] == 0)
-            return "系统中该合同没有此人：漏记的，请先在贷款详情页补录";
+    if (why_case_is_closed(x->stored) != NULL) return why_case_is_closed(x->stored);
+    if (known == NULL && given->ground != GROUND_PROVIDER && are_debtors_recorded(x->stored))
+        return "系统中该合同没有此人：漏记的，请先在贷款详情页补录";
     const struct manual_entry *filed = x->stored->steps[IMPORTED_FILING];
     POOL_EACH(e, x->stored->entries)
         if (known != NULL && filed != NULL && strcmp(e->first_record, filed->first_record) == 0 &&
@@ -181,13 +206,14 @@ static const char *why_party_cannot_join(const struct list_comparison *x,
     return filed == NULL ? import_comparison_conflict(SET_BY_STAFF) : NULL;
 }
 
-static void add_defendant(const struct list_comparison *x, const struct imported_party *given,
+static void add_defendant(const struct list_comparison *x, struct imported_party *given,
                           const struct stored_party *known)
 {
     const struct ledger_party_change change = {.party = *given};
-    const char                      *conflict = why_party_cannot_join(x, known);
+    const char                      *conflict = why_party_cannot_join(x, given, known);
     case_list_revision_note(x->item, imported_case_party_column(given, PARTY_NAME), NULL,
                             (struct import_change){.before = "", given->of[PARTY_NAME], conflict});
+    given->is_withheld = conflict != NULL && known == NULL;
     if (conflict != NULL) return;
     POOL_APPEND(x->given->pool, x->revision->revised.parties,
                 known != NULL ? &known->party : given);
@@ -201,12 +227,13 @@ static bool is_other_case(const struct list_comparison *x, const struct stored_p
 {
     const struct imported_case *given = x->given;
     const char                 *number = given->values[COL_NUMBERS];
-    if (!imported_case_has(given, COL_BORROWERS) || why_case_is_closed(x) != NULL) return false;
+    if (!imported_case_has(given, COL_BORROWERS) || why_case_is_closed(x->stored) != NULL)
+        return false;
     if (number[0] != 0 && strcmp(number, x->stored->in_force.values[COL_NUMBERS]) == 0)
         return false;
     for (size_t i = 0; i < given->parties.n; i++) {
         const struct imported_party *p = &given->parties.all[i];
-        if (!p->is_guarantor && pairs[i] != NULL &&
+        if (p->ground == GROUND_BORROWER && pairs[i] != NULL &&
             (has_number_of(p, pairs[i]) || has_name_of(p, pairs[i])))
             return false;
     }
@@ -218,7 +245,7 @@ static bool has_only_other_number(const struct list_comparison *x)
 {
     const char *number = x->given->values[COL_NUMBERS],
                *own = x->stored->in_force.values[COL_NUMBERS];
-    return !imported_case_has(x->given, COL_BORROWERS) && why_case_is_closed(x) == NULL &&
+    return !imported_case_has(x->given, COL_BORROWERS) && why_case_is_closed(x->stored) == NULL &&
            number[0] != 0 && own[0] != 0 && strcmp(number, own) != 0;
 }
 
@@ -247,10 +274,12 @@ void case_list_revision_compare_parties(struct imported_case *given, struct case
             "与该合同已有案件的借款人不同：请核对合同编号；更正名称的，请填写该案的案号");
     check_new_parties(&x, pairs);
     for (size_t i = 0; i < given->parties.n; i++) {
-        const struct imported_party *p = &given->parties.all[i];
-        const bool                   is_listed =
-            !p->is_guarantor && strcmp(p->of[PARTY_NAME], r->stored->history->borrower) == 0;
-        if (pairs[i] != NULL && (pairs[i]->is_sued || is_listed || why_case_is_closed(&x) != NULL))
+        struct imported_party *p = &given->parties.all[i];
+        const bool is_listed = p->ground == GROUND_BORROWER &&
+                               strcmp(p->of[PARTY_NAME], r->stored->history->borrower) == 0;
+        if (pairs[i] != NULL && pairs[i]->ledger_key[0] != 0) p->ledger_key = pairs[i]->ledger_key;
+        if (pairs[i] != NULL &&
+            (pairs[i]->is_sued || is_listed || why_case_is_closed(x.stored) != NULL))
             compare_party(&x, p, pairs[i]);
         else if (!is_listed) add_defendant(&x, p, pairs[i]);
     }
@@ -314,7 +343,7 @@ static void add_freeze(const struct list_comparison *x, struct imported_freeze f
 {
     static const enum freeze_field kept[] = {FREEZE_KIND, FREEZE_OWNER, FREEZE_RANK};
     struct memory_pool            *pool = x->given->pool;
-    if (why_case_is_closed(x) != NULL) conflict = why_case_is_closed(x);
+    if (why_case_is_closed(x->stored) != NULL) conflict = why_case_is_closed(x->stored);
     for (size_t i = 0; last != NULL && i < COUNT_OF(kept); i++)
         if (f.of[kept[i]][0] == 0) f.of[kept[i]] = last->freeze.of[kept[i]];
     if (last != NULL) f.thing_id = last->freeze.thing_id;
@@ -334,8 +363,8 @@ static void correct_freeze(const struct list_comparison *x, const struct importe
     corrected.place = given->place;
     for (size_t field = FREEZE_KIND; field < FREEZE_FIELDS; field++) {
         const struct import_value in_force = {f->freeze.of[field], f->setters[field]};
-        if (!note_if_different(x, COL_ASSETS + field, given->of[FREEZE_ASSET], given->of[field],
-                               in_force))
+        if (!case_list_revision_note_cell(x->revision, x->item, COL_ASSETS + field,
+                                          given->of[FREEZE_ASSET], given->of[field], in_force))
             continue;
         corrected.of[field] = given->of[field];
         is_changed = true;

@@ -11,6 +11,10 @@
  * the name of the party or asset `whose`, which may be NULL. */
 void case_list_revision_note(struct import_item *item, size_t value, const char *whose,
                              struct import_change change);
+/* Lists a cell of a list that differs. Returns whether it is to be written. */
+bool case_list_revision_note_cell(const struct case_revision *r, struct import_item *item,
+                                  size_t column, const char *whose, const char *given,
+                                  struct import_value in_force);
 void case_list_revision_compare_parties(struct imported_case *given, struct case_revision *r,
                                         struct import_item *item);
 void case_list_revision_compare_freezes(struct imported_case *given, struct case_revision *r,

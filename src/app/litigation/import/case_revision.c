@@ -398,7 +398,7 @@ static size_t count_routine_changes(const struct value_comparison *x, case_value
 {
     const case_value_set routine = CASE_VALUE_RANGE(COL_BALANCE_DAY, COL_COSTS) |
                                    CASE_VALUE(COL_RECOVERED) | CASE_VALUE(COL_RECOVERED_IN_YEAR);
-    return is_later_balance(x) ? (size_t)__builtin_popcountll(changed & routine) : 0;
+    return is_later_balance(x) ? (size_t)__builtin_popcountg(changed & routine) : 0;
 }
 
 static void warn_of_void_balance(const struct value_comparison *x, const struct case_revision *r)

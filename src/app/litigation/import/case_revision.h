@@ -16,6 +16,7 @@ struct case_revision {
     bool                 is_row_outdated; /* a newer sheet has been imported: it only fills gaps */
 
     struct ledger_party_changes party_changes;
+    const char *securities; /* the ledger's new list of them (ledger_securities.h), or NULL */
 };
 
 struct case_revision case_revision_of_new(const struct imported_case *given);

@@ -61,7 +61,7 @@ void case_rules_check_party(struct imported_case *c, const struct imported_party
     else if (!is_firm && !has_number && !is_surely_one_person(name))
         FAULT(names, "无法确定第 %zu 项是个人还是单位：请填写证件号码，多人用顿号隔开", p->place);
     POOL_EACH(other, c->parties)
-        if (other != p && strcmp(other->key, p->key) == 0 && p->is_guarantor >= other->is_guarantor)
+        if (other != p && strcmp(other->key, p->key) == 0 && p->ground >= other->ground)
             FAULT(has_number ? numbers : names, "同一人出现两次：请核对");
     c->row_in_hand = NULL;
 }

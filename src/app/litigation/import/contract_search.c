@@ -5,7 +5,7 @@
 #include "app/litigation/import/balance_column.h"
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/row_view.h"
-#include "app/loan/find_loans.h"
+#include "app/litigation/suit/find_loans.h"
 #include "app/record/loan_number.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/loan/loan_record_fields.h"

@@ -297,8 +297,11 @@ static enum gz_err read_chosen_sheet(struct import_sheet *s, struct buf *why)
     POOL_EACH(c, s->layout->columns) {
         if (!c->needs_confirmation || sheet_debt_is_part(s, c)) continue;
         s->file->awaits_confirmation = true;
-        import_sheet_block(s, c, "待确认：请核对本列是否为“%s”，以及它的单位",
-                           s->kind->columns[c->use.field].heading);
+        if (sheet_layout_has_unclear_role(s, c))
+            import_sheet_block(s, c, "待确认：" SHEET_UNCLEAR_ROLE);
+        else
+            import_sheet_block(s, c, "待确认：请核对本列是否为“%s”，以及它的单位",
+                               s->kind->columns[c->use.field].heading);
     }
     if (!is_usable) return GZ_OK;
     TRY(sheet_debt_begin(s));

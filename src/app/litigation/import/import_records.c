@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "app/evidence/enter_record_by_hand.h"
-#include "app/loan/find_loans.h"
+#include "app/litigation/suit/find_loans.h"
 #include "app/loan/loan_facts_from_records.h"
 #include "app/record/corrected_field.h"
 #include "app/record/correction_target.h"

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "app/form/court_hour.h"
+#include "app/litigation/import/imported_case_parties.h"
 #include "base/ascii.h"
 #include "base/case_number.h"
 #include "base/check_digit.h"
@@ -18,7 +19,7 @@
 #define CONTAINS(text, ...) words_any_in(bytes_str(text), WORDS(__VA_ARGS__))
 
 enum { CAUSE_SIZE = 512 };
-static_assert(CASE_VALUES < 64);
+static_assert(CASE_VALUES < 8 * sizeof(case_value_set));
 
 struct imported_case imported_case_empty(struct memory_pool *pool, struct date today)
 {
@@ -41,6 +42,15 @@ void imported_case_fault(struct imported_case *c, size_t column, const char *for
     const struct imported_fault fault = {column, pool_copy_string(c->pool, bytes_str(cause)),
                                          c->row_in_hand};
     POOL_APPEND(c->pool, c->faults, &fault);
+}
+
+void imported_case_require_one_each(struct imported_case *c, const struct import_row *row,
+                                    size_t list, size_t detail)
+{
+    const size_t n = row->cells[detail].n;
+    if (n > 0 && n != row->cells[list].n && !(c->wrong & CASE_VALUE(list)))
+        FAULT(detail, "有 %zu 项，而“%s”有 %zu 项：请按相同顺序逐项填写，用分号隔开，不详的写“无”",
+              n, imported_case_label(list), row->cells[list].n);
 }
 
 /* --- what the values imply -------------------------------------------------------------------- */
@@ -109,17 +119,22 @@ const char *imported_case_first_day(const struct imported_case *c)
 
 size_t imported_case_party_column(const struct imported_party *p, enum party_field field)
 {
-    static const size_t columns[][PARTY_FIELDS] = {
-        {COL_BORROWERS, COL_BORROWER_IDS, COL_BORROWER_HOMES, COL_GUARANTEES, COL_BORROWER_PHONES},
+    static const size_t columns[GROUNDS + 1][PARTY_FIELDS] = {
+        {COL_BORROWERS, COL_BORROWER_IDS, COL_BORROWER_HOMES, COL_GUARANTEES, COL_BORROWER_PHONES,
+         COL_GUARANTEE_MAX},
         {COL_GUARANTORS, COL_GUARANTOR_IDS, COL_GUARANTOR_HOMES, COL_GUARANTEES,
-         COL_GUARANTOR_PHONES}};
-    return columns[p->is_guarantor][field];
+         COL_GUARANTOR_PHONES, COL_GUARANTEE_MAX},
+        {COL_MORTGAGORS, COL_MORTGAGOR_IDS, COL_MORTGAGOR_HOMES, COL_GUARANTEES, COL_PARTY_PHONE,
+         COL_GUARANTEE_MAX},
+        {COL_PLEDGORS, COL_PLEDGOR_IDS, COL_PLEDGOR_HOMES, COL_GUARANTEES, COL_PARTY_PHONE,
+         COL_GUARANTEE_MAX}};
+    return columns[p->ground + (p->ground == GROUND_PROVIDER && p->is_pledgor)][field];
 }
 
 size_t imported_case_party_cell(const struct imported_party *p, enum party_field field)
 {
-    static const size_t own[PARTY_FIELDS] = {COL_PARTY, COL_PARTY_ID, COL_PARTY_HOME,
-                                             COL_GUARANTEES, COL_PARTY_PHONE};
+    static const size_t own[PARTY_FIELDS] = {COL_PARTY,      COL_PARTY_ID,    COL_PARTY_HOME,
+                                             COL_GUARANTEES, COL_PARTY_PHONE, COL_GUARANTEE_MAX};
     return p->is_in_party_columns ? own[field] : imported_case_party_column(p, field);
 }
 
@@ -141,98 +156,14 @@ const char *imported_case_word(struct memory_pool *pool, size_t value, const cha
 
 /* --- decoding a row --------------------------------------------------------------------------- */
 
-static void require_one_each(struct imported_case *c, const struct import_row *row, size_t list,
-                             size_t detail)
-{
-    const size_t n = row->cells[detail].n;
-    if (n > 0 && n != row->cells[list].n && !(c->wrong & CASE_VALUE(list)))
-        FAULT(detail, "有 %zu 项，而“%s”有 %zu 项：请按相同顺序逐项填写，用分号隔开，不详的写“无”",
-              n, imported_case_label(list), row->cells[list].n);
-}
-
-static void append_party(struct imported_case *c, struct imported_party *p)
-{
-    p->key = p->of[p->of[PARTY_NUMBER][0] != 0 ? PARTY_NUMBER : PARTY_NAME];
-    POOL_APPEND(c->pool, c->parties, p);
-}
-
-static bool is_same_party(const struct imported_party *a, const struct imported_party *b)
-{
-    const char *number = a->of[PARTY_NUMBER];
-    return strcmp(a->of[PARTY_NAME], b->of[PARTY_NAME]) == 0 ||
-           (number[0] != 0 && strcmp(number, b->of[PARTY_NUMBER]) == 0);
-}
-
-/* A second mention fills the first one's gaps. A wrong number would show a stranger the case, so
- * two that differ are a fault, even if they might be namesakes'. */
-static void merge_party(struct imported_case *c, struct imported_party *p)
-{
-    struct imported_party *known = NULL;
-    POOL_EACH(other, c->parties)
-        if (known == NULL && is_same_party(p, other)) known = other;
-    c->has_party_rows = true;
-    if (known == NULL) {
-        append_party(c, p);
-        return;
-    }
-    if (known->is_guarantor != p->is_guarantor)
-        FAULT(imported_case_party_cell(p, PARTY_NAME), "此人在另一行是%s：请核对身份",
-              known->is_guarantor ? "保证人" : "借款人");
-    if (known->of[PARTY_NUMBER][0] == 0 && p->of[PARTY_NUMBER][0] != 0) {
-        known->key = p->of[PARTY_NUMBER];
-        known->row = p->row;
-        known->place = p->place;
-        known->is_in_party_columns = p->is_in_party_columns;
-    }
-    for (enum party_field field = 0; field < PARTY_FIELDS; field++) {
-        if (known->of[field][0] == 0) known->of[field] = p->of[field];
-        if (p->of[field][0] != 0 && strcmp(p->of[field], known->of[field]) != 0)
-            FAULT(imported_case_party_cell(p, field), "与此人在另一行的不同：请核对");
-    }
-}
-
-/* Only a role makes somebody a borrower, since a column 被告 also holds guarantors. */
-static void decode_party_columns(struct imported_case *c, const struct import_row *row)
-{
-    const char           *role = import_row_text(row, COL_PARTY_ROLE);
-    const bool            is_borrower = strcmp(role, ROLE_WORD_BORROWER) == 0;
-    struct imported_party p = {.is_guarantor =
-                                   !is_borrower && strcmp(role, ROLE_WORD_CO_BORROWER) != 0,
-                               .place = 1,
-                               .row = row,
-                               .is_in_party_columns = true};
-    if (role[0] == 0 || row->cells[COL_PARTY].n == 0) return;
-    for (enum party_field field = 0; field < PARTY_FIELDS; field++)
-        p.of[field] = import_row_text(row, imported_case_party_cell(&p, field));
-    if (!p.is_guarantor) p.of[PARTY_GUARANTEE] = "";
-    else if (strcmp(role, "guarantor") != 0) p.of[PARTY_GUARANTEE] = role;
-    if (is_borrower && !HAS(COL_BORROWERS)) c->values[COL_BORROWERS] = p.of[PARTY_NAME];
-    merge_party(c, &p);
-}
-
-static void decode_parties(struct imported_case *c, const struct import_row *row,
-                           bool are_guarantors)
-{
-    struct imported_party p = {.is_guarantor = are_guarantors, .row = row};
-    const size_t          names = imported_case_party_column(&p, PARTY_NAME);
-    require_one_each(c, row, names, imported_case_party_column(&p, PARTY_NUMBER));
-    require_one_each(c, row, names, imported_case_party_column(&p, PARTY_ADDRESS));
-    if (are_guarantors && row->cells[COL_GUARANTEES].n > 1)
-        require_one_each(c, row, names, COL_GUARANTEES);
-    for (p.place = 1; p.place <= row->cells[names].n; p.place++) {
-        for (enum party_field field = 0; field < PARTY_FIELDS; field++)
-            p.of[field] = import_row_value(row, imported_case_party_column(&p, field), p.place - 1);
-        if (!are_guarantors) p.of[PARTY_GUARANTEE] = "";
-        if (c->row_in_hand == NULL) append_party(c, &p);
-        else merge_party(c, &p);
-    }
-}
-
-/* A row that adds a party may repeat the case's other cells. */
+/* A row that adds a party or a security may repeat the case's other cells. */
 static bool is_repeated_beside_party(const struct imported_case *c, const struct import_row *row,
                                      const struct imported_freeze *f, size_t earlier_n)
 {
-    if (row->cells[COL_GUARANTORS].n + row->cells[COL_PARTY].n == 0) return false;
+    static const size_t added[] = {COL_GUARANTORS, COL_PARTY, COL_MORTGAGED, COL_PLEDGED};
+    size_t              added_n = 0;
+    for (size_t i = 0; i < COUNT_OF(added); i++) added_n += row->cells[added[i]].n;
+    if (added_n == 0) return false;
     for (size_t i = 0; i < earlier_n; i++) {
         size_t field = 0;
         while (field < FREEZE_FIELDS && strcmp(c->freezes.all[i].of[field], f->of[field]) == 0)
@@ -246,9 +177,10 @@ static void decode_freezes(struct imported_case *c, const struct import_row *row
 {
     const size_t earlier_n = c->freezes.n;
     if (row->cells[COL_ASSETS].n == 0) return;
-    require_one_each(c, row, COL_ASSETS, COL_ASSET_KINDS);
-    require_one_each(c, row, COL_ASSETS, COL_FROZEN_UNTIL);
-    if (row->cells[COL_FROZEN].n > 1) require_one_each(c, row, COL_ASSETS, COL_FROZEN);
+    imported_case_require_one_each(c, row, COL_ASSETS, COL_ASSET_KINDS);
+    imported_case_require_one_each(c, row, COL_ASSETS, COL_FROZEN_UNTIL);
+    if (row->cells[COL_FROZEN].n > 1)
+        imported_case_require_one_each(c, row, COL_ASSETS, COL_FROZEN);
     for (size_t i = 0; i < row->cells[COL_ASSETS].n; i++) {
         struct imported_freeze f = {
             .replaced_record = "", .thing_id = "", .freeze_id = "", .place = c->freezes.n + 1};
@@ -429,9 +361,7 @@ void imported_case_decode(struct imported_case *c, const struct import_row *row,
     }
     if (row->cells[COL_CONTRACT].n > 1)
         FAULT(COL_CONTRACT, "有多个合同：请每个合同写一行，分别填写余额");
-    decode_parties(c, row, false);
-    decode_parties(c, row, true);
-    decode_party_columns(c, row);
+    imported_case_decode_parties(c, row);
     c->has_party_rows |= !HAS(COL_BORROWERS) && !HAS(COL_NUMBERS);
     decode_numbers(c, row, in_force);
     decode_arbitration(c);
@@ -444,8 +374,7 @@ void imported_case_decode(struct imported_case *c, const struct import_row *row,
 void imported_case_add_row(struct imported_case *c, const struct import_row *row)
 {
     c->row_in_hand = row;
-    decode_parties(c, row, true);
-    decode_party_columns(c, row);
+    imported_case_decode_parties(c, row);
     decode_freezes(c, row);
     c->row_in_hand = NULL;
 }

@@ -3,12 +3,15 @@
 #pragma once
 #include "app/litigation/import/case_column.h"
 #include "app/litigation/import/import_sheet.h"
+#include "app/litigation/suit/ledger_securities.h"
+#include "app/litigation/suit/loan_obligations.h"
 #include "base/date.h"
 
 /* A case has one value for each column. COL_NUMBERS has the first instance's number, and
- * COL_ENFORCEMENT_NUMBERS the newest one. The columns of parties and freezes have their first. */
+ * COL_ENFORCEMENT_NUMBERS the newest one. The columns that hold lists have their first. */
 enum { CASE_APPEAL_NUMBER = CASE_COLUMNS, CASE_VALUES };
-typedef uint64_t case_value_set;
+/* A pool aligns what it holds to eight bytes. */
+__extension__ typedef unsigned __int128 case_value_set __attribute__((aligned(8)));
 #define CASE_VALUE(value)             ((case_value_set)1 << (value))
 #define CASE_VALUE_RANGE(first, last) (2 * CASE_VALUE(last) - CASE_VALUE(first))
 #define CASE_HEARING_VALUES           CASE_VALUE_RANGE(COL_HEARING, COL_HEARING_HOUR)
@@ -18,7 +21,8 @@ typedef uint64_t case_value_set;
 #define CASE_VALUE_EACH(value, set)                                                                \
     for (size_t value = 0; (value) < CASE_VALUES; (value)++)                                       \
         if ((set) & CASE_VALUE(value))
-#define CASE_BALANCE_VALUES CASE_VALUE_RANGE(COL_BALANCE_DAY, COL_DELAY)
+#define CASE_BALANCE_VALUES  CASE_VALUE_RANGE(COL_BALANCE_DAY, COL_DELAY)
+#define CASE_SECURITY_VALUES CASE_VALUE_RANGE(COL_GUARANTEE_MAX, COL_SECURITY_FIXED)
 
 /* The results of an enforcement that do not end it. */
 #define END_RUNNING "执行中"
@@ -30,16 +34,29 @@ enum party_field {
     PARTY_ADDRESS,
     PARTY_GUARANTEE,
     PARTY_PHONE,
+    PARTY_LIMIT,
     PARTY_FIELDS
 };
 struct imported_party {
     const char              *of[PARTY_FIELDS]; /* the guarantee is "joint" or "general" */
-    bool                     is_guarantor;
-    const char              *key;   /* by which the loan's events name the party */
-    size_t                   place; /* among the borrowers or the guarantors, from 1 */
+    enum obligation_ground   ground;           /* of his roles, the one that asks most of him */
+    bool                     is_pledgor;       /* of a provider: the columns of pledges name him */
+    const char              *key;              /* by which the loan's events name the party */
+    size_t                   place;            /* among those of his ground, from 1 */
     /* The row that names him, or that gives his number. It is NULL for a stored party. */
     const struct import_row *row;
     bool                     is_in_party_columns; /* of that row: COL_PARTY and those after it */
+    /* The comparison with a stored case sets these two. */
+    const char              *ledger_key;  /* by which the stored ledger knows him, or NULL */
+    bool                     is_withheld; /* he is new, and may not be added */
+};
+struct imported_security {
+    size_t      column; /* COL_MORTGAGED or COL_PLEDGED */
+    const char *object, *terms[SECURITY_TERMS];
+    struct {
+        size_t *all; /* indexes of the case's parties */
+        size_t  n;
+    } owners;
 };
 /* In the order of the columns from COL_ASSETS on. */
 enum freeze_field {
@@ -69,6 +86,7 @@ struct imported_case {
     const char         *values[CASE_VALUES];
     const char         *arbitration; /* what the row says of an arbitral award, or "" */
     struct { struct imported_party *all; size_t n; }  parties;
+    struct { struct imported_security *all; size_t n; } securities;
     struct { struct imported_freeze *all; size_t n; } freezes;
     struct { const char **all; size_t n; }            numbers; /* all that the row gives */
     struct { struct imported_fault *all; size_t n; }  faults;
@@ -84,12 +102,15 @@ struct imported_case imported_case_empty(struct memory_pool *pool, struct date t
  * that `in_force` has keeps its spelling, however odd. `in_force` may be NULL. */
 void                 imported_case_decode(struct imported_case *c, const struct import_row *row,
                                           const struct imported_case *in_force);
-/* Adds the guarantors, the party and the freezes of a further row of the contract. */
+/* Adds the parties, the securities and the freezes of a further row of the contract. */
 void                 imported_case_add_row(struct imported_case *c, const struct import_row *row);
 /* Notes the first fault of a column. */
 __attribute__((format(printf, 3, 4))) void imported_case_fault(struct imported_case *c,
                                                                size_t column, const char *format,
                                                                ...);
+/* Notes a fault unless the column `detail` is empty, or has one value for each item of `list`. */
+void imported_case_require_one_each(struct imported_case *c, const struct import_row *row,
+                                    size_t list, size_t detail);
 
 static inline bool imported_case_has(const struct imported_case *c, size_t value)
 {

@@ -269,15 +269,22 @@ static enum gz_err add_write_off(const struct case_writer *w)
 
 /* --- the case --------------------------------------------------------------------------------- */
 
-static enum gz_err add_parties(const struct case_writer *w)
+static enum gz_err add_ledger(const struct case_writer *w)
 {
     const struct loan_branch *lent_by = w->origin->lent_by;
-    if (w->stored != NULL)
-        return ledger_parties_correct(w->stored, w->r->party_changes, w->origin->reason, w->list);
+    const char               *securities = w->r->securities;
+    if (w->stored != NULL) {
+        const struct import_correction c = {
+            loan_newest_record_of_kind(&w->stored->facts, LEDGER_KIND, 0), LEDGER_SECURITIES,
+            securities, .reason = w->origin->reason};
+        TRY(ledger_parties_correct(w->stored, w->r->party_changes, c.reason, w->list));
+        return securities == NULL || c.record == NULL ? GZ_OK : import_records_correct(w->list, &c);
+    }
     return add_record(w, LEDGER_KIND,
                       IMPORT_FIELDS("lender", lent_by->lender, "sub_branch", lent_by->sub_branch,
                                     "borrower.name", TEXT(COL_BORROWERS), "parties",
-                                    ledger_parties_encode(w->c)),
+                                    ledger_parties_encode(w->c), LEDGER_SECURITIES,
+                                    securities == NULL ? "" : securities),
                       NULL);
 }
 
@@ -288,7 +295,7 @@ enum gz_err imported_records_list(const struct case_revision   *r,
     const char                *first_day = imported_case_first_day(&r->revised);
     if (first_day[0] == 0) first_day = today.text;
     struct case_writer w = {r, &r->revised, r->stored, origin, out, first_day};
-    TRY(add_parties(&w));
+    TRY(add_ledger(&w));
     TRY(revise_steps(&w));
     const char *last_day = w.day;
     w.day = first_day;

@@ -21,7 +21,7 @@ const struct imported_step_shape imported_steps[IMPORTED_STEPS] = {
 const struct imported_field imported_steps_balance[] = {
     {"day", COL_BALANCE_DAY}, {"principal", COL_PRINCIPAL}, {"interest", COL_INTEREST},
     {"penalty", COL_PENALTY}, {"delay_interest", COL_DELAY_INTEREST}, {"fee", COL_FEE},
-    {"costs", COL_COSTS}, {0}};
+    {"damages", COL_DAMAGES}, {"costs", COL_COSTS}, {0}};
 /* clang-format on */
 
 static bool has_appeal_ended(const struct imported_case *c)

@@ -15,13 +15,15 @@ static json_t *encode_party(const struct imported_party *p, struct date today)
 {
     const bool  is_firm = imported_case_is_firm(p, today);
     const char *number = p->of[PARTY_NUMBER], *address = p->of[PARTY_ADDRESS];
-    return JSON_OBJECT_OF(PUT("role", p->is_guarantor ? "guarantor" : "borrower"),
+    const char *mode = p->of[PARTY_GUARANTEE], *limit = p->of[PARTY_LIMIT];
+    return JSON_OBJECT_OF(PUT("role", loan_obligations_roles[p->ground]),
                           PUT("kind", is_firm ? "firm" : "person"), PUT("name", p->of[PARTY_NAME]),
                           PUT_IF(number[0] != 0, is_firm ? "credit_code" : "id_number", number),
                           PUT_IF(address[0] != 0, "address", address),
                           PUT_IF(p->of[PARTY_PHONE][0] != 0, "phone", p->of[PARTY_PHONE]),
-                          PUT_IF(p->of[PARTY_GUARANTEE][0] != 0, "guarantee",
-                                 json_pack("{s:s}", "mode", p->of[PARTY_GUARANTEE])));
+                          PUT_IF(mode[0] != 0 || limit[0] != 0, "guarantee",
+                                 JSON_OBJECT_OF(PUT_IF(mode[0] != 0, "mode", mode),
+                                                PUT_IF(limit[0] != 0, "max", limit))));
 }
 
 static const char *text_at(const json_t *details, const char *path)
@@ -36,8 +38,11 @@ static struct imported_party decode_party(const json_t *details, struct memory_p
     const char *name = defendant_name(details), *key = defendant_id_number_or_name(details);
     const char *role = text_at(details, "role"), *address = text_at(details, "address"),
                *mode = text_at(details, "guarantee/mode"), *phone = text_at(details, "phone");
-    struct imported_party p = {{name, strcmp(key, name) == 0 ? "" : key, address, mode, phone},
-                               .is_guarantor = strcmp(role, "guarantor") == 0};
+    struct imported_party p = {{name, strcmp(key, name) == 0 ? "" : key, address, mode, phone,
+                                text_at(details, "guarantee/max")},
+                               .ground = GROUND_BORROWER};
+    for (enum obligation_ground ground = 0; ground < GROUNDS; ground++)
+        if (strcmp(role, loan_obligations_roles[ground]) == 0) p.ground = ground;
     for (size_t i = 0; i < PARTY_FIELDS; i++) p.of[i] = pool_copy_string(pool, bytes_str(p.of[i]));
     return p;
 }
@@ -112,6 +117,8 @@ enum gz_err ledger_parties_read(struct stored_case *s, const struct litigation_c
         for (size_t i = 0; i < PARTY_FIELDS; i++)
             p.setters[i] = setter_of_person(&s->facts, person);
         if (p.ledger_key[0] != 0) compare_with_ledger(s, &p);
+        if (loan_obligations_has_record(&s->facts, person))
+            p.setters[PARTY_NAME] = p.setters[PARTY_NUMBER] = setter_of_person(&s->facts, person);
         /* A borrower who differed from the contract's would make it another loan's. */
         if (person == o.contracts_borrower && p.setters[PARTY_NAME] == SET_BY_IMPORT)
             p.setters[PARTY_NAME] = p.setters[PARTY_NUMBER] = SET_BY_FEED;
@@ -142,7 +149,7 @@ static enum gz_err correct_ledger_record(const struct stored_case   *s,
     DEFER(json_unref) json_t *parties = json_deep_copy(before);
     POOL_EACH(change, changes) {
         TRY(apply_party_change(parties, change, s->in_force.today));
-        if (change->stored == NULL || change->party.is_guarantor) continue;
+        if (change->stored == NULL || change->party.ground != GROUND_BORROWER) continue;
         const struct bytes borrower = loan_field_value(f, c.record, "borrower.name");
         c.field = "borrower.name";
         c.value = change->party.of[PARTY_NAME];

@@ -3,7 +3,7 @@
 #include "app/litigation/import/import_records.h"
 #include "app/litigation/import/stored_case.h"
 
-/* Sets s->parties to the loan's present borrowers and guarantors. */
+/* Sets s->parties to the loan's present parties. */
 enum gz_err ledger_parties_read(struct stored_case *s, const struct litigation_context *l);
 /* Returns the field's text for a new case, in the case's pool. */
 const char *ledger_parties_encode(const struct imported_case *c);

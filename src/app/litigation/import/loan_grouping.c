@@ -7,7 +7,7 @@
 #include "app/litigation/import/contract_search.h"
 #include "app/litigation/import/import_records.h"
 #include "app/litigation/import/import_sheet.h"
-#include "app/loan/find_loans.h"
+#include "app/litigation/suit/find_loans.h"
 #include "app/loan/loan_access_scope.h"
 #include "app/loan/paper_name.h"
 #include "base/beijing.h"

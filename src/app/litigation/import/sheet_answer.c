@@ -81,6 +81,8 @@ static const struct question {
     {"cases", "officer", .if_unknown = "暂由提交人经办"},
     {"cases", "court", .if_unknown = "不能起草申请书"},
     {"cases", "guarantees", "申请书不写明保证方式", .with = "guarantors"},
+    {"cases", "mortgagors", "申请书不写明抵押物的所有人", .with = "mortgaged"},
+    {"cases", "pledgors", "申请书不写明质押物的所有人", .with = "pledged"},
     {"cases", BALANCE_DAY, "余额只存为备注", .with = "principal"},
     {"cases", "principal", "没有欠款金额", .with = "borrowers"},
     {"cases", "interest", "基准日之前的利息不计入欠款", .with = "principal"},

@@ -201,6 +201,14 @@ static bool is_made_for_other_kind(const struct attempt *t, const struct sheet_c
            (t->kind->columns[usual].traits & COLUMN_DEBT_PART) == 0;
 }
 
+/* Earlier releases proposed that, and costs are paid before everything else. */
+static bool takes_damages_for_costs(const struct attempt *t, size_t column, size_t field)
+{
+    const size_t usual = find_usual_heading(t->kind, t->probes[column]);
+    return usual != UNDECIDED && usual == sheet_assignment_find_field(t->kind, "damages") &&
+           field == sheet_assignment_find_field(t->kind, "costs");
+}
+
 /* A person may choose one field twice: amounts are added, and of others he is told. What is
  * remembered gives way to an earlier choice. A memo of other headings may be a part of a sum
  * here. */
@@ -223,6 +231,7 @@ static void apply_choices(struct attempt *t, const struct sheet_choice *sheet, b
             if (!is_for_such_sheet && is_plain_heading_of_party(t, i, field)) continue;
             if (!is_for_such_sheet && displaces_contract(t, i, field)) continue;
             if (is_remembered && is_made_for_other_kind(t, sheet, i, field)) continue;
+            if (is_remembered && takes_damages_for_costs(t, i, field)) continue;
             take_field(t, use, field);
             use->origin = is_remembered ? BY_MEMORY : BY_CHOICE;
             use->choice = choice;
@@ -305,10 +314,12 @@ static bool holds_roles(const struct attempt *t, size_t column, size_t role_fiel
 {
     const struct sample *sample = t->sheet->layout->sample;
     size_t               roles = 0;
-    for (size_t i = 0; i < sample->rows_n; i++)
+    for (size_t i = 0; i < sample->rows_n; i++) {
+        roles += is_listed(UNCLEAR_ROLE, sample->cells[i][column]);
         for (const struct sheet_word *w = t->kind->columns[role_field].words; w->stored != NULL;
              w++)
             roles += is_listed(w->typed, sample->cells[i][column]);
+    }
     return 2 * roles > sample->rows_n;
 }
 
@@ -344,6 +355,13 @@ static void propose_rarer_headings(struct attempt *t)
     propose_column(t, 0, "contract_no", "借据号 借据编号");
     propose_column(t, 0, "effective_on",
                    "法律文书生效日 法律文书生效日期 法律文书生效时间 文书生效日 裁判生效日");
+}
+
+static void propose_exact_headings(struct attempt *t)
+{
+    for (size_t i = 0; i < t->kind->columns_n; i++)
+        if ((t->kind->columns[i].traits & COLUMN_EXACT) != 0)
+            propose_column(t, 0, t->kind->columns[i].key, t->kind->columns[i].headings);
 }
 
 /* The guesser would take 客户号 for the customer's name, and 查封法院 for the trial court. */
@@ -457,7 +475,8 @@ static enum gz_err apply_guesses(struct attempt *t, struct kind_field *fields)
 {
     const struct sheet_layout    *l = t->sheet->layout;
     struct guessed_column_mapping guess;
-    for (size_t i = 0; i < t->kind->columns_n; i++) fields[i].derived = t->is_taken[i];
+    for (size_t i = 0; i < t->kind->columns_n; i++)
+        fields[i].derived = t->is_taken[i] || (t->kind->columns[i].traits & COLUMN_EXACT) != 0;
     for (size_t i = 0; i < l->columns.n; i++)
         l->sample->headers[i] = t->uses[i].field == UNDECIDED ? t->probes[i] : (struct bytes){0};
     TRY(guess_fields_by_headers(l->sample, &t->fields, t->usual,
@@ -488,6 +507,7 @@ static enum gz_err try_kind(struct import_sheet *s, const struct sheet_kind *k, 
     apply_template_headings(t);
     keep_totals_as_text(t);
     propose_sums(t);
+    propose_exact_headings(t);
     keep_misleading_headings_as_text(t);
     TRY(apply_guesses(t, (struct kind_field *)(uintptr_t)t->fields.fields));
     propose_rarer_headings(t);

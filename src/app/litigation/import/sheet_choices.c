@@ -149,7 +149,8 @@ static enum gz_err encode_sheet(const struct sheet_choice *sheet, json_t *sheets
             columns, JSON_OBJECT_OF(PUT("heading", c->heading), PUT("use", c->use),
                                     PUT_IF(c->unit != IN_NONE, "unit", units[c->unit].name),
                                     PUT_IF(c->stated != IN_NONE, "stated", units[c->stated].name),
-                                    PUT_IF(c->unit != IN_NONE, "confirmed", c->is_confirmed))));
+                                    PUT_IF(c->unit != IN_NONE || strcmp(c->use, "guarantors") == 0,
+                                           "confirmed", c->is_confirmed))));
     return json_append(
         sheets,
         JSON_OBJECT_OF(PUT("name", sheet->name), PUT("kind", sheet->kind),

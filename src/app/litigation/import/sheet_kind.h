@@ -31,11 +31,13 @@ enum sheet_column_trait {
      * with the same headings has other days, sums, persons and events. */
     COLUMN_COMMON_TERM = 1 << 14,
     COLUMN_STAND_IN = 1 << 15, /* another column that is remembered for it only fills a gap */
-    /* It belongs to a party or a freeze, which a further row of the same contract may add. */
+    /* It belongs to a party, a security or a freeze, which a further row may add. */
     COLUMN_FURTHER = 1 << 16,
     /* A sheet of balances has no such column, so it shows that a sheet is of this kind. */
     COLUMN_TELLS_KIND = 1 << 17,
     COLUMN_OR_NEXT = 1 << 18, /* of a required column: the next one will do in its place */
+    /* Only its own headings propose it, because 抵押物价值 merely resembles 抵押物. */
+    COLUMN_EXACT = 1 << 19,
 };
 /* The bank's own names. The reader only replaces them as a person chose; the kind checks them. */
 enum sheet_names { NAMES_NONE, NAMES_OFFICERS, NAMES_SUB_BRANCHES, NAMES_COURTS, NAMES_KINDS };

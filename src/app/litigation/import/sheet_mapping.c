@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/litigation/import/case_column.h"
 #include "app/litigation/import/sheet_assignment.h"
 #include "app/litigation/import/sheet_debt.h"
 #include "base/refusal.h"
@@ -287,6 +288,19 @@ static bool is_beyond_doubt(const struct import_sheet *s, const struct file_colu
     return is_as_in_template(s, c);
 }
 
+bool sheet_layout_has_unclear_role(const struct import_sheet *s, const struct file_column *c)
+{
+    return s->kind == &case_sheet_kind && c->use.field == COL_GUARANTORS &&
+           strstr(c->heading, UNCLEAR_ROLE) != NULL;
+}
+
+/* A stored upload has no remembered choices, and must read as its submitter saw it. */
+static bool is_role_confirmed(const struct import_sheet *s, const struct file_column *c)
+{
+    const struct sheet_source *source = &s->file->reading->source;
+    return c->use.is_confirmed || source->choices->is_all_confirmed || source->remembered == NULL;
+}
+
 enum gz_err sheet_layout_check_units(struct import_sheet *s)
 {
     struct sheet_layout *l = s->layout;
@@ -297,6 +311,7 @@ enum gz_err sheet_layout_check_units(struct import_sheet *s)
             l->unit_doubt = "金额的单位不是元，但部分单元格仅按该单位显示，实际数值为元："
                             "请将这些单元格的格式改为常规，使金额与写明的单位一致";
     POOL_EACH(c, l->columns) {
+        if (sheet_layout_has_unclear_role(s, c)) c->needs_confirmation = !is_role_confirmed(s, c);
         if (c->unit == IN_NONE) continue;
         c->is_confirmed_by_person = is_confirmed_by_person(s, c);
         c->needs_confirmation = !c->is_confirmed_by_person && !is_beyond_doubt(s, c);

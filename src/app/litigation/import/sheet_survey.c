@@ -1,5 +1,6 @@
 #include "app/litigation/import/sheet_survey.h"
 
+#include "app/litigation/import/sheet_mapping.h"
 #include <stdio.h>
 
 #include "app/litigation/import/sheet_answer.h"
@@ -85,16 +86,17 @@ static enum gz_err encode_column(const struct import_sheet *s, const struct file
     sheet_layout_letters(c->cell, letters);
     if (tripwire_name(bytes_str(c->name)) == TRIPWIRE_NONE)
         TRY(add_first_values(l->sample, (size_t)(c - l->columns.all), values));
-    return json_append(columns, JSON_OBJECT_OF(PUT("letters", letters), PUT("heading", c->heading),
-                                               PUT("stated_unit", name_stated_unit(l, c)),
-                                               PUT("values", json_incref(values)),
-                                               PUT("use", sheet_assignment_use_name(s, c)),
-                                               PUT_IF(c->unit != IN_NONE, "unit",
-                                                      sheet_choices_unit_name(c->unit)),
-                                               PUT("origin", origins[c->use.origin]),
-                                               PUT("needs_confirmation", c->needs_confirmation),
-                                               PUT_IF(c->resembles != UNDECIDED, "resembles",
-                                                      s->kind->columns[c->resembles].heading)));
+    return json_append(
+        columns,
+        JSON_OBJECT_OF(
+            PUT("letters", letters), PUT("heading", c->heading),
+            PUT("stated_unit", name_stated_unit(l, c)), PUT("values", json_incref(values)),
+            PUT("use", sheet_assignment_use_name(s, c)),
+            PUT_IF(c->unit != IN_NONE, "unit", sheet_choices_unit_name(c->unit)),
+            PUT("origin", origins[c->use.origin]), PUT("needs_confirmation", c->needs_confirmation),
+            PUT_IF(sheet_layout_has_unclear_role(s, c), "doubt", SHEET_UNCLEAR_ROLE),
+            PUT_IF(c->resembles != UNDECIDED, "resembles",
+                   s->kind->columns[c->resembles].heading)));
 }
 
 /* An answer is read like a cell, so a word's value is the word that people write. */

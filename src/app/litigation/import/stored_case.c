@@ -344,7 +344,7 @@ static const char *figure_of_rate(struct stored_case *s, const char *rate)
 
 static void read_balance_values(struct stored_case *s)
 {
-    static const char *const special[] = {"damages", "late_sum", "base", "credited"};
+    static const char *const special[] = {"late_sum", "base", "credited"};
     const enum import_setter setter = import_comparison_setter(s->balance);
     const char             **values = s->in_force.values;
     for (const struct imported_field *f = imported_steps_balance; f->name != NULL; f++) {
@@ -372,6 +372,9 @@ static void read_balance_values(struct stored_case *s)
         values[COL_RATE] = values[COL_COMPOUND_RATE] = "";
         s->is_balance_special = true;
     }
+    /* A ledger seldom keeps the 违约金 that staff have confirmed. */
+    s->is_balance_special |=
+        setter != SET_BY_IMPORT && imported_case_is_above_zero(&s->in_force, COL_DAMAGES);
     for (size_t i = 0; i < COUNT_OF(special); i++)
         s->is_balance_special |=
             strpbrk(recorded_text(s, s->balance, special[i]), "123456789") != NULL;

@@ -10,7 +10,7 @@
 struct stored_party {
     struct imported_party party;
     enum import_setter    setters[PARTY_FIELDS];
-    const char           *ledger_key; /* "" unless only an imported ledger names him */
+    const char           *ledger_key; /* "" unless an imported ledger describes him */
     struct imported_party in_ledger;  /* as that ledger has him, before staff's corrections */
     bool                  is_sued;
 };

@@ -5,6 +5,7 @@
 #include "app/litigation/history/course/operative_part_from_court.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/debt/filed_claim.h"
+#include "app/litigation/history/gather/named_in_orders.h"
 #include "app/litigation/judged/deduction_question.h"
 #include "app/operative_part_fields.h"
 #include "app/placements_json.h"
@@ -12,6 +13,7 @@
 #include "host/json_object_builder.h"
 #include "host/json_type_conversions.h"
 #include "litigation/judged/contract_interest.h"
+#include "litigation/suit_draft_state.h"
 
 static bool calls_priority_unstated(const struct filed_claim *claim, const json_t *request)
 {
@@ -150,6 +152,8 @@ enum gz_err parse_operative_part_form(struct officer_form *f, const json_t *requ
         return GZ_MEMORY;
     json_decref(entry);
     TRY(operative_part_record_encode(&p, entry));
+    if (suit_reference_is_entered(s->reference))
+        TRY(named_in_orders_store(s->reference, s->debt->claim.collateral, p.priorities, entry));
     json_member_set(entry, "not_due_asked", BYTES_LIT("有"));
     json_member_set(entry, "papers_seen", buf_bytes(&f->papers_seen));
     if (p.outcome.mark == MARK_UNCOMPARED && paper_form_is_stated(&f->beside.form, request))

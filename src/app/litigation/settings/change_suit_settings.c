@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/settings/bank_licence.h"
-#include "app/loan/find_loans.h"
+#include "app/loan/searchable_loan.h"
 #include "app/people/known_branches.h"
 #include "app/settings_rows.h"
 #include "base/beijing.h"
@@ -383,9 +383,10 @@ static enum gz_err check_branch_is_unused(const struct litigation_context *l, st
                                           struct buf *why)
 {
     DEFER(known_branches_fini) struct known_branches used = {0};
-    bool                                             is_behind = false;
-    TRY(loan_search_index_update_if_writable(l->bank, l->db, &is_behind));
-    if (is_behind) return refuse(why, GZ_CONFLICT, "部分贷款尚未处理完毕：请几分钟后再删除");
+    struct unindexed_loan_batch                      waiting;
+    TRY(loan_index_find_unindexed_loans(l->db, &waiting));
+    if (waiting.n > 0 || waiting.is_more)
+        return refuse(why, GZ_CONFLICT, "部分贷款尚未处理完毕：请几分钟后再删除");
     const enum gz_err e = loan_index_visit_branches(l->db, stop_at_branch, &name);
     if (e == GZ_CONFLICT) return refuse(why, e, "已有贷款或案件属于该支行，不能删除");
     TRY(e);

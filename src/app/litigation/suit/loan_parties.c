@@ -1,7 +1,10 @@
 #include "app/litigation/suit/loan_parties.h"
 
+#include <string.h>
+
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_manual_edits.h"
+#include "app/loan/party_classification.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
@@ -12,6 +15,20 @@ enum gz_err loan_parties_read(const struct bank *bank, struct db *db, const stru
     DEFER(json_unref) json_t *edits = NULL;
     TRY(suit_manual_edits_read(bank, db, f->matter_id, &edits));
     return suit_compose_obligations(f, NULL, NULL, (struct suit_staff_input){.edits = edits}, out);
+}
+
+bool loan_parties_has_unrecorded_role(const struct loan_facts *f, const struct loan_obligations *o,
+                                      const struct loan_person *p)
+{
+    const enum obligation_ground ground = loan_obligations_main_ground(o, p);
+    LOAN_RECORD_EACH(r, f) {
+        if (!loan_obligations_is_record_of(f, r, p)) continue;
+        const char *role = party_role_and_type_of(f, r).role;
+        if (p->ledger_key[0] == 0 || ground == GROUNDS ||
+            (role != NULL && strcmp(role, loan_obligations_roles[ground]) == 0))
+            return false;
+    }
+    return true;
 }
 
 /* --- the parties as customers ----------------------------------------------------------------- */
@@ -112,7 +129,7 @@ enum gz_err loan_customers_read(const struct bank *bank, struct db *db, const st
         if (record_is_current_and_of_kind(f, r, "loan.party")) add_recorded_customer(f, &o, r, out);
     POOL_EACH(p, o.persons) {
         const struct loan_obligation *own = find_signed_obligation(&o, p);
-        if (own != NULL && !p->is_only_in_contract && !loan_obligations_has_record(f, p))
+        if (own != NULL && !p->is_only_in_contract && loan_parties_has_unrecorded_role(f, &o, p))
             add_unrecorded_customer(f, own, out);
     }
     return pool_check_for_failed_allocation(&out->pool);

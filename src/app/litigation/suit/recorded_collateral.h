@@ -1,4 +1,4 @@
-/* The collateral that the records of its providers describe. */
+/* The collateral that the records of its providers describe, or an imported ledger. */
 #pragma once
 #include <jansson.h>
 

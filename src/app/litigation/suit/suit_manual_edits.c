@@ -80,17 +80,29 @@ enum gz_err suit_manual_edits_add(const struct bank *bank, struct db *db,
     return db_commit(db);
 }
 
+void suit_manual_edits_keep_before(json_t *edits, uint64_t seq)
+{
+    for (size_t i = json_array_size(edits); i-- > 0;)
+        if ((uint64_t)json_member_int(json_array_get(edits, i), "seq") >= seq)
+            (void)json_array_remove(edits, i);
+}
+
 int64_t suit_manual_edits_newest_id(const json_t *edits)
 {
     const json_t *last = json_array_get(edits, json_array_size(edits) - 1);
     return json_member_int(last, "id");
 }
 
+static json_t *steps_of(const json_t *edit)
+{
+    return json_object_get(edit, "steps");
+}
+
 const json_t *suit_manual_edit_that_added_item(const json_t *edits, const json_t *item)
 {
     const json_t *found = NULL;
     JSON_EACH(correction, edits)
-        JSON_EACH(step, json_object_get(correction, "steps"))
+        JSON_EACH(step, steps_of(correction))
             if (json_equal(json_object_get(step, "add"), item)) found = correction;
     return found;
 }
@@ -189,6 +201,7 @@ struct edit_step {
     json_t     *parties, *joins, *add, *drop, *value, *seq, *why;
     int         is_mistaken;
     bool        edit_adds_collateral;
+    json_t    **dropped; /* the collateral that the edit has dropped last, or NULL */
 };
 
 static struct edit_step decode_step(json_t *step)
@@ -251,6 +264,7 @@ static enum gz_err mark_collateral_dropped(json_t *list, const struct edit_step 
                                      : step->is_mistaken        ? DROPPED_MISTAKEN
                                                                 : DROPPED_LEFT_OUT;
     if (!json_is_object(item)) return GZ_OK;
+    *step->dropped = item;
     (void)json_object_set(item, "why", step->why);
     return json_put(item, DROPPED_MEMBER, json_string(fate));
 }
@@ -259,7 +273,7 @@ json_t *suit_manual_edits_apply_to_costs(const json_t *edits, const json_t *cost
 {
     DEFER(json_unref) json_t *list = json_is_array(costs) ? json_deep_copy(costs) : json_array();
     JSON_EACH(correction, edits)
-        JSON_EACH(stored, json_object_get(correction, "steps")) {
+        JSON_EACH(stored, steps_of(correction)) {
             const struct edit_step step = decode_step(stored);
             if (strcmp(step.list, "costs") == 0 &&
                 apply_add_or_drop_edit_to_list(list, &step, NULL) != GZ_OK)
@@ -337,8 +351,12 @@ static enum gz_err apply_list_step(const struct loan_facts *f, const struct edit
     DEFER(json_unref) json_t *labels = labels_of_step(f, defendants, step);
     json_t                   *list = json_object_get(suit, step->list);
     if (!json_is_array(list)) TRY(json_put(suit, step->list, list = json_array()));
-    if (step->add == NULL && strcmp(step->list, "collateral") == 0)
-        return mark_collateral_dropped(list, step, labels);
+    if (strcmp(step->list, "collateral") == 0) {
+        if (step->add == NULL) return mark_collateral_dropped(list, step, labels);
+        json_object_set_new(*step->dropped, DROPPED_SUCCESSOR,
+                            json_integer((json_int_t)json_array_size(list)));
+        *step->dropped = NULL;
+    }
     return apply_add_or_drop_edit_to_list(list, step, labels);
 }
 
@@ -402,9 +420,9 @@ enum gz_err suit_manual_edits_apply(const struct loan_facts *f, const json_t *ed
                                     json_t *edit_seqs)
 {
     JSON_EACH(edit, edits) {
-        json_t *steps = NULL, *seq = NULL, *why = NULL;
+        json_t *steps = steps_of(edit), *seq = NULL, *why = NULL, *dropped = NULL;
         bool    adds_collateral = false;
-        (void)json_unpack(edit, "{s?o, s?o, s?o}", "steps", &steps, "seq", &seq, "why", &why);
+        (void)json_unpack(edit, "{s?o, s?o}", "seq", &seq, "why", &why);
         JSON_EACH(stored, steps) {
             const struct edit_step step = decode_step(stored);
             adds_collateral |= step.add != NULL && strcmp(step.list, "collateral") == 0;
@@ -413,6 +431,7 @@ enum gz_err suit_manual_edits_apply(const struct loan_facts *f, const json_t *ed
             struct edit_step step = decode_step(stored);
             step.seq = seq;
             step.why = why;
+            step.dropped = &dropped;
             step.edit_adds_collateral = adds_collateral;
             TRY(apply_edit_step_and_update_party_names(f, &step, suit, edit_seqs));
         }

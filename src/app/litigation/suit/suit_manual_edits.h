@@ -24,6 +24,8 @@
 #define DROPPED_LEFT_OUT "left_out"
 #define DROPPED_REPLACED "replaced"
 #define DROPPED_MISTAKEN "mistaken"
+/* The member of a replaced item that has the index of its new description. */
+#define DROPPED_SUCCESSOR "successor"
 
 /* The member of a person's details that lists the keys which edits have replaced. */
 #define FORMER_KEYS "former_keys"
@@ -36,6 +38,8 @@ enum gz_err suit_manual_edits_read(const struct bank *bank, struct db *db, int64
 enum gz_err suit_manual_edits_add(const struct bank *bank, struct db *db,
                                   const struct loan_facts *f, const struct account *by,
                                   struct time now, json_t *edit);
+/* Removes the edits that were made after the record with this sequence number. */
+void        suit_manual_edits_keep_before(json_t *edits, uint64_t seq);
 /* Returns the ID of the newest manual edit, or 0. */
 int64_t     suit_manual_edits_newest_id(const json_t *edits);
 

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/evidence/enter_record_by_hand.h"
+#include "app/litigation/suit/loan_obligations.h"
 #include "app/litigation/suit/stated_security.h"
 #include "app/litigation/suit/suit_manual_edits.h"
 #include "app/loan/ledger_conflict.h"
@@ -10,9 +12,11 @@
 #include "app/loan/loan_paper.h"
 #include "app/loan/party_classification.h"
 #include "base/text.h"
+#include "base/words.h"
 #include "document/imported_record.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/lenient_text_compare.h"
 #include "litigation/repayment_method_wording.h"
 
 static void copy_person_fields(json_t *to, const struct loan_facts *f,
@@ -127,13 +131,30 @@ static json_t *defendant_from_party_record(const struct loan_facts     *f,
     return d;
 }
 
-static size_t defendant_role_rank(const json_t *defendant)
+static enum obligation_ground ground_of_defendant(const json_t *defendant)
 {
-    static const char *const roles[] = {"borrower", "guarantor", "owner"};
-    const char              *role = json_string_value(json_object_get(defendant, "role"));
-    size_t                   i = 0;
-    while (i < COUNT_OF(roles) && strcmp(roles[i], role) != 0) i++;
-    return i;
+    enum obligation_ground ground = 0;
+    while (ground < GROUNDS && !json_member_is(defendant, "role", loan_obligations_roles[ground]))
+        ground++;
+    return ground;
+}
+
+/* Staff type in what is missing, so a field that they leave empty erases nothing. */
+static bool is_typed_by_staff(const struct voucher_record *r)
+{
+    return bytes_eq(voucher_recorded(r, BYTES_LIT("source_system")), BYTES_LIT(ENTERED_SYSTEM));
+}
+
+static void fill_gaps(json_t *defendant, const json_t *from)
+{
+    const char *guarantee = ground_of_defendant(defendant) == GROUND_GUARANTOR ? "guarantee" : NULL;
+    for (const char *const *member =
+             WORDS("address", "phone", "service_address", "people", guarantee);
+         *member != NULL; member++) {
+        json_t *own = json_object_get(defendant, *member), *other = json_object_get(from, *member);
+        if (own == NULL) (void)json_object_set(defendant, *member, other);
+        else (void)json_object_update_missing(own, other);
+    }
 }
 
 /* Returns the defendant's identity number or credit code, as `id_field` selects. A sole trader
@@ -149,7 +170,7 @@ static const char *defendant_id_number(const json_t *defendant, const char *id_f
 
 /* Adds a defendant to the list. A party with several records appears once, with the data last
  * recorded. A borrower who also gave security keeps the role of borrower. */
-static void add_or_update_defendant(json_t *defendants, json_t *defendant)
+static void add_or_update_defendant(json_t *defendants, json_t *defendant, bool is_typed)
 {
     static const char *const numbers[] = {"credit_code", "id_number"};
     for (size_t i = 0; i < json_array_size(defendants); i++)
@@ -157,8 +178,9 @@ static void add_or_update_defendant(json_t *defendants, json_t *defendant)
             const char *number = defendant_id_number(defendant, numbers[k]);
             const char *other = defendant_id_number(json_array_get(defendants, i), numbers[k]);
             if (number == NULL || other == NULL || strcmp(number, other) != 0) continue;
-            if (defendant_role_rank(json_array_get(defendants, i)) < defendant_role_rank(defendant))
-                json_decref(defendant);
+            const json_t *known = json_array_get(defendants, i);
+            if (is_typed) fill_gaps(defendant, known);
+            if (ground_of_defendant(known) < ground_of_defendant(defendant)) json_decref(defendant);
             else json_array_set_new(defendants, i, defendant);
             return;
         }
@@ -171,17 +193,57 @@ const char *suit_parties_ledger_key(const json_t *party)
     return kept[0] != 0 ? kept : defendant_id_number_or_name(party);
 }
 
-/* Adds the parties whom only an imported ledger names. It may know a party by name alone. */
+static json_t *find_defendant_of_record(const struct loan_facts *f, const struct voucher_record *r,
+                                        const json_t *list)
+{
+    if (!record_is_current_and_of_kind(f, r, "loan.party")) return NULL;
+    const struct bytes number = party_id_or_credit_code(f, r);
+    JSON_EACH(d, list)
+        if (id_numbers_match(bytes_str(defendant_id_number_or_name(d)),
+                             number.n > 0 ? number : loan_field_value(f, r, "name")))
+            return d;
+    return NULL;
+}
+
+/* A ledger may know a party by name alone, which a correction of his record may have changed. */
+static json_t *find_ledger_party(const struct loan_facts *f, const json_t *list, const char *key)
+{
+    json_t *known = json_array_get(list, defendant_find_index(f, list, key));
+    JSON_EACH(d, list)
+        if (known == NULL && strcmp(defendant_name(d), key) == 0) known = d;
+    LOAN_RECORD_EACH(r, f)
+        if (known == NULL && bytes_equal_c_string(voucher_recorded(r, BYTES_LIT("name")), key))
+            known = find_defendant_of_record(f, r, list);
+    return known;
+}
+
+/* The records that came with the contract describe a party in full, and a ledger adds nothing. */
+static bool came_with_contract(const struct loan_facts *f, const json_t *list, const json_t *d)
+{
+    LOAN_RECORD_EACH(r, f)
+        if (loan_first_contract(f) != NULL && !is_typed_by_staff(r) &&
+            find_defendant_of_record(f, r, list) == d)
+            return true;
+    return false;
+}
+
+/* A record that makes the ledger's borrower a mortgagor gives him a second role. */
 static void add_ledger_defendants(const struct loan_facts *f, const struct voucher_record *r,
                                   json_t *list)
 {
     DEFER(json_unref) json_t *named = json_parse(loan_field_value(f, r, "parties"));
     JSON_EACH(d, named) {
         const char *key = defendant_id_number_or_name(d);
-        bool is_known = key[0] == 0 || defendant_find_index(f, list, key) < json_array_size(list);
-        JSON_EACH(other, list) is_known |= strcmp(defendant_name(other), key) == 0;
-        json_object_set_new(d, LEDGER_PARTY_KEY, json_string(suit_parties_ledger_key(d)));
-        if (!is_known) json_array_append(list, d);
+        if (key[0] == 0) continue;
+        json_t *known = find_ledger_party(f, list, key);
+        if (known == NULL) json_array_append(list, known = d);
+        else if (came_with_contract(f, list, known)) continue;
+        if (ground_of_defendant(d) < ground_of_defendant(known))
+            json_member_set(known, "role",
+                            bytes_str(loan_obligations_roles[ground_of_defendant(d)]));
+        if (known != d) fill_gaps(known, d);
+        (void)json_object_update_missing_new(
+            known, json_pack("{s:s}", LEDGER_PARTY_KEY, suit_parties_ledger_key(d)));
     }
 }
 
@@ -195,7 +257,7 @@ json_t *suit_defendants_from_records(const struct loan_facts *f)
     for (size_t i = 0; list != NULL && i < n; i++) {
         if (ledger_conflict_excludes(&conflict, rows[i])) continue;
         json_t *d = defendant_from_party_record(f, rows[i]);
-        if (d != NULL) add_or_update_defendant(list, d);
+        if (d != NULL) add_or_update_defendant(list, d, is_typed_by_staff(rows[i]));
     }
     free((void *)rows);
     for (size_t i = 0; i < f->rows.records_n; i++)

@@ -132,7 +132,7 @@ static void a_banks_own_headings_are_guessed(void **)
 {
     static const char csv[] =
         "诉讼台账\n序号,协议编号,被执行人,支行,客户经理,管辖法院,诉讼案号,判决日期,"
-        "生效时间,抵押物,查询密码\n1," ROW ",2024.5.6,2024.6.1,厂房,123456\n";
+        "生效时间,抵押物价值,查询密码\n1," ROW ",2024.5.6,2024.6.1,厂房,123456\n";
     READING(r);
     read_text(&r, csv, "{}");
     expect_no_fault(&r);
@@ -142,7 +142,7 @@ static void a_banks_own_headings_are_guessed(void **)
     assert_string_equal(value_at(&r, 0, COL_EFFECTIVE), "2024-06-01");
     const struct import_row *row = r.file.sheets.all->rows.all;
     assert_int_equal(row->texts.n, 1);
-    assert_string_equal(row->texts.all->label, "抵押物");
+    assert_string_equal(row->texts.all->label, "抵押物价值");
     assert_string_equal(row->texts.all->text, "厂房");
     expect_in(r.survey, "'heading':'查询密码','stated_unit':'','values':[],'use':'none'");
 }
@@ -456,7 +456,7 @@ static void the_day_in_the_title_is_proposed(void **)
 static void an_ordinary_export_is_read(void **)
 {
     READING(r);
-    read_text(&r, HEAD ",担保人\n" ROW ", / \n", "{}");
+    read_text(&r, HEAD ",保证人\n" ROW ", / \n", "{}");
     expect_no_fault(&r);
     r.is_of_loans = true;
     read_text(&r,

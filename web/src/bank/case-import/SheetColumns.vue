@@ -23,7 +23,7 @@ const unitOf = (column: Column) =>
   unitsOf(column)?.find(({ value }) => value === column.unit)?.label
 const valueOf = (event: Event) => (event.target as HTMLSelectElement).value
 const hasOwnTick = (column: Column) =>
-  !!unitsOf(column) && !isDebtPart(props.kinds, props.sheet, column)
+  !!column.doubt || (!!unitsOf(column) && !isDebtPart(props.kinds, props.sheet, column))
 const changeSheet = (sheet: Sheet) =>
   emit('change', withoutOutdatedSum(props.kinds, props.sheet, sheet))
 
@@ -54,7 +54,7 @@ const changeColumn = (column: Column, change: Partial<Column>) => {
   changeSheet({ ...props.sheet, columns })
 }
 const chooseUse = (column: Column, use: string) =>
-  changeColumn(column, { use, unit: undefined, needs_confirmation: true })
+  changeColumn(column, { use, unit: undefined, doubt: undefined, needs_confirmation: true })
 const chooseUnit = (column: Column, unit: string) =>
   changeColumn(column, { unit, needs_confirmation: false })
 
@@ -64,7 +64,7 @@ const shown = ref(new Set<string>())
 const isOpen = (column: Column) =>
   column.use === 'text'
     ? column.origin !== 'remembered' || !!column.resembles
-    : isAmount(column.use) || column.needs_confirmation
+    : isAmount(column.use) || column.needs_confirmation || !!column.doubt
 watch(
   () => props.sheet.columns,
   (columns, before) => {
@@ -156,16 +156,17 @@ const describe = ({ heading, use }: Column) =>
             <p v-else-if="column.resembles" class="note soon">
               如果是“{{ column.resembles }}”，请改选；备注不参与计算
             </p>
+            <p v-else-if="column.doubt" class="note soon">{{ column.doubt }}</p>
             <p v-else-if="addendsOf(column)" class="note soon">与{{ addendsOf(column) }}相加</p>
             <span v-else-if="column.use !== 'text'" class="note origin">{{
               ORIGINS[column.origin]
             }}</span>
           </td>
-          <td v-if="!unitsOf(column)"></td>
-          <td v-else>
+          <td>
             <template v-if="isFixed">{{ unitOf(column) }}</template>
             <template v-else>
               <select
+                v-if="unitsOf(column)"
                 :value="column.unit"
                 :aria-label="`“${column.heading}”的单位`"
                 @change="chooseUnit(column, valueOf($event))"

@@ -90,7 +90,7 @@ const save: SuitEditHandler = async (action, values, files) => {
       :run="save"
     />
     <EditableFactList
-      v-for="sheet in origin ? [] : facts?.others"
+      v-for="sheet in facts?.others"
       :key="sheet.title"
       :sheet="sheet"
       :run="save"

@@ -30,7 +30,7 @@ const exportedText = (memos: Memo[]) =>
 const CASE_HEADINGS = {
   text: '执行案号 保证人 保证方式 结案方式 二审结果 执行结果 查封财产 财产种类 查封日 查封到期日 所有人 轮候 年利率 复利年利率 此后的加倍利息',
   date: '起诉日 立案日 裁判日 二审裁判日 生效日 履行期限届满日 申请执行日 执行立案日 执行结束日 余额基准日',
-  money: '本金 利息 罚息复利 加倍利息 诉讼费 其他费用',
+  money: '本金 利息 罚息复利 加倍利息 诉讼费 违约金 其他费用',
 }
 const CASES_PER_REQUEST = 50
 const readCases = async (rows: Row[], showProgress: ShowProgress) => {

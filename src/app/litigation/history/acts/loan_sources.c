@@ -325,6 +325,20 @@ static enum gz_err read_records(const struct loan_sources *s, uint64_t last_seq,
     return loan_facts_read_up_to_record(l->bank, l->db, bytes_str(s->facts->matter), last_seq, out);
 }
 
+static enum gz_err read_earlier_obligations(const struct loan_sources *s, uint64_t seq,
+                                            struct loan_obligations *out)
+{
+    DEFER(loan_facts_fini) struct loan_facts then = {0};
+    DEFER(json_unref) json_t                *edits = NULL, *collected = NULL;
+    const struct litigation_context         *l = s->store->l;
+    TRY(read_records(s, seq, &then));
+    TRY(suit_manual_edits_read(l->bank, l->db, then.matter_id, &edits));
+    suit_manual_edits_keep_before(edits, seq);
+    TRY(loan_collected_data_read(l, &then, &collected));
+    return suit_compose_obligations(&then, l->settings, collected,
+                                    (struct suit_staff_input){.edits = edits}, out);
+}
+
 enum gz_err loan_sources_read(const struct litigation_context *l,
                               struct loaded_suit *already_loaded, struct loan_sources *s)
 {
@@ -334,6 +348,7 @@ enum gz_err loan_sources_read(const struct litigation_context *l,
     s->papers = paper_reader_of_store(l->bank, l->db);
     s->read_claim = read_claim;
     s->read_records = read_records;
+    s->read_obligations = read_earlier_obligations;
     s->open_day = earliest_due_day_not_overdue(l->bank, s->input->day);
     s->is_intake_closed = intake_is_closed();
     if (s->is_intake_closed) s->intake_closed_on = intake_closed_on();

@@ -70,6 +70,9 @@ struct loan_sources {
     /* Does what loan_facts_read_up_to_record does. */
     enum gz_err (*read_records)(const struct loan_sources *s, uint64_t last_seq,
                                 struct loan_facts *out);
+    /* Reads the obligations as they stood when the record with this number was made. */
+    enum gz_err (*read_obligations)(const struct loan_sources *s, uint64_t seq,
+                                    struct loan_obligations *out);
     struct source_store *store; /* Only loan_sources.c uses it. */
 };
 void        loan_sources_fini(struct loan_sources *s); /* Use with DEFER, also if reading fails. */

@@ -4,6 +4,7 @@
 #include "app/litigation/history/gather/docket_to_history_events.h"
 #include "app/litigation/history/gather/liable_parties_and_collateral.h"
 #include "app/litigation/history/gather/manual_loan_events.h"
+#include "app/litigation/history/gather/named_in_orders.h"
 #include "app/litigation/history/gather/property_entries.h"
 #include "app/litigation/history/gather/record_events.h"
 #include "app/litigation/history/gather/suit_details.h"
@@ -39,7 +40,8 @@ enum gz_err history_gather(const struct loan_sources *s, struct loan_history *h,
     loan_history_label_parties(h);
     TRY(manual_entries_add_to_history(s, h));
     TRY(suit_details_decode_entries(s->facts, h));
-    entered_suit_correct_defendants(h);
+    TRY(named_in_orders_follow(s, h));
+    entered_suit_correct_defendants(&s->obligations, h);
     return GZ_OK;
 }
 

@@ -6,6 +6,7 @@ app_sources += files(
   'history_gather.c',
   'liable_parties_and_collateral.c',
   'manual_loan_events.c',
+  'named_in_orders.c',
   'property_entries.c',
   'record_events.c',
   'stored_things.c',

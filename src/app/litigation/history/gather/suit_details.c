@@ -8,7 +8,9 @@
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
 #include "app/litigation/history/state/debt_stop.h"
+#include "app/litigation/history/state/loan_party_lookup.h"
 #include "base/wiped_buf.h"
+#include "host/json_type_conversions.h"
 #include "litigation/suit_draft_state.h"
 #include "litigation/suit_field_schema.h"
 
@@ -106,24 +108,40 @@ void due_by_complaint_follow_suits(struct loan_history *h)
 }
 
 /* A ledger lists a loan's parties, and its import presumes that all were sued. Once its suit has
- * ended without a judgment, an omission concerns the next one. */
-static bool is_wrongly_listed(const struct loan_history *h, const char *suit, struct bytes key)
+ * ended without a judgment, staff's choices of defendants concern the next one. */
+static bool follows_choices_of_staff(const struct loan_history *h, const char *suit)
 {
-    const struct party_in_history *p =
-        loan_history_party_by_key(h, loan_event_text_as_c_string(key));
-    return p->is_mistaken || (p->is_omitted && suit_reference_is_imported(suit) &&
-                              suit_event_ending_without_judgment(h, suit) == NULL);
+    return suit_reference_is_imported(suit) && suit_event_ending_without_judgment(h, suit) == NULL;
 }
 
-void entered_suit_correct_defendants(struct loan_history *h)
+/* A successor takes his place only by the court's ruling, which has an entry of its own. */
+static bool is_added_by_staff(const struct loan_obligations *o, const struct loan_person *p)
+{
+    POOL_EACH(one, o->obligations)
+        if (one->person == p && one->is_inherited) return false;
+    return json_member_bool(p->details, "sued");
+}
+
+void entered_suit_correct_defendants(const struct loan_obligations *o, struct loan_history *h)
 {
     POOL_EACH(e, h->events) {
-        const char *suit = loan_event_text_as_c_string(e->suit);
-        size_t      kept = 0;
+        const char        *suit = loan_event_text_as_c_string(e->suit);
+        typeof(e->parties) sued = {0};
         if (e->kind != EVENT_FILED || !suit_reference_is_entered(suit)) continue;
-        POOL_EACH(key, e->parties)
-            if (!is_wrongly_listed(h, suit, *key)) e->parties.all[kept++] = *key;
-        e->parties.n = kept;
+        const bool follows_staff = follows_choices_of_staff(h, suit);
+        POOL_EACH(key, e->parties) {
+            const struct party_in_history *p =
+                loan_history_party_by_key(h, loan_event_text_as_c_string(*key));
+            if (!p->is_mistaken && !(p->is_omitted && follows_staff))
+                POOL_APPEND(&h->pool, sued, key);
+        }
+        POOL_EACH(p, o->persons) {
+            const char *key = loan_history_find_party_key(h, bytes_str(p->key));
+            if (!follows_staff || key == NULL || !is_added_by_staff(o, p)) continue;
+            const struct bytes added = bytes_str(key);
+            if (!identifier_list_contains(sued, added)) POOL_APPEND(&h->pool, sued, &added);
+        }
+        e->parties = sued;
     }
 }
 

@@ -15,8 +15,10 @@ void settlement_derive_effective_dates(struct loan_history *h);
 /* Sets h->built->served_complaints and each suit's `awaits_service`. */
 void due_by_complaint_follow_suits(struct loan_history *h);
 
-/* Takes those persons out of the entered suits who, as staff have said since, were not sued. */
-void entered_suit_correct_defendants(struct loan_history *h);
+/* Takes those persons out of the entered suits who, as staff have said since, were not sued. An
+ * imported suit also gains those whom staff have added as defendants. */
+struct loan_obligations;
+void entered_suit_correct_defendants(const struct loan_obligations *o, struct loan_history *h);
 
 /* Reads an amount of a record of the kind case.totals. */
 struct optional_amount suit_totals_read_amount(const struct loan_facts     *f,

@@ -24,6 +24,7 @@
 #include "app/litigation/judged/outstanding_orders.h"
 #include "app/litigation/motion/kinds/enforcement_attachments.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+#include "app/litigation/motion/kinds/enforcement_instalments.h"
 #include "app/litigation/motion/kinds/enforcement_property.h"
 #include "app/litigation/motion/kinds/enforcement_rates.h"
 #include "app/litigation/motion/kinds/enforcement_respondents.h"
@@ -234,6 +235,7 @@ static enum gz_err build_enforcement_form(struct motion_builder *d)
     TRY(enforcement_application_read_debt(d));
     int64_t overdue = d->debt.owed.overdue;
     bool    is_provisional = d->debt.calculated.stop != NULL;
+    TRY(enforcement_instalments_ask(d, d));
     TRY(enforcement_securities_ask(d, d));
     TRY(enforcement_property_add_loan(d, d));
     TRY(enforcement_claim_check_other_loans(d, &overdue, &is_provisional));

@@ -7,6 +7,7 @@
 #include "app/litigation/history/state/debt_stop.h"
 #include "app/litigation/judged/outstanding_orders.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
+#include "app/litigation/motion/kinds/enforcement_instalments.h"
 #include "app/litigation/motion/kinds/enforcement_property.h"
 #include "app/litigation/motion/kinds/enforcement_rates.h"
 #include "app/litigation/motion/kinds/enforcement_securities.h"
@@ -140,6 +141,7 @@ enum gz_err enforcement_claim_check_other_loans(struct motion_builder *d, int64_
         TRY(read_other_loan(d, loan, &o));
         TRY(json_append(watched, watched_facts_of(&o)));
         if (o.why.n > 0) continue;
+        TRY(enforcement_instalments_ask(d, &o.builder));
         TRY(enforcement_securities_ask(d, &o.builder));
         TRY(enforcement_property_add_loan(d, &o.builder));
         *overdue += o.builder.debt.owed.overdue;

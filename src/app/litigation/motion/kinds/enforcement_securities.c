@@ -8,10 +8,16 @@
 #include "app/litigation/judged/outstanding_orders.h"
 #include "host/json_ref.h"
 #include "host/json_type_conversions.h"
+#include "litigation/property/property_entry.h"
+#include "litigation/suit_draft_state.h"
 
+/* A new draft starts with the last one's answers, and an entered suit's items may have moved. */
 static json_t *question_key(const struct motion_builder *loan, int item)
 {
-    return json_sprintf("priority.%s.%d", loan->context->suit->reference, item);
+    const char *suit = loan->context->suit->reference;
+    if (!suit_reference_is_entered(suit)) return json_sprintf("priority.%s.%d", suit, item);
+    return json_sprintf("priority.%s.%d.%s", suit, item,
+                        property_id_of(suit, loan->debt.claim.collateral.all[item - 1]).text);
 }
 
 static bool is_open(const struct judgment_debt_summary *debt, const struct outstanding_security *s)

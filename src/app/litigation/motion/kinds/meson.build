@@ -9,6 +9,7 @@ app_sources += files(
   'enforcement_securities.c',
   'enforcement_attachments.c',
   'enforcement_calculation_sheet.c',
+  'enforcement_instalments.c',
   'enforcement_property.c',
   'enforcement_rates.c',
   'enforcement_respondents.c',

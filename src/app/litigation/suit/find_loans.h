@@ -2,7 +2,7 @@
  * licence or telephone number. A firm's leading place name may be omitted, and a number's last four
  * digits are enough. Spaces, dashes, brackets, character width, case and variant Chinese characters
  * make no difference.
- * The search index only yields candidates, which are then matched against their corrected records.
+ * The search index only yields candidates, which are then matched against sought_values.h.
  * Callers must not hold the lock against encryption key changes. */
 #pragma once
 #include "app/loan/loan_facts_from_records.h"
@@ -17,12 +17,12 @@ enum {
 /* Appends the normalised form of the text, which the search compares. */
 enum gz_err loan_search_normalise_text(struct bytes text, struct buf *out);
 
-/* The place in a loan's records that matched the search. */
+/* The value of a loan that matched the search. */
 struct loan_search_match {
     /* Describes the match to the user, such as a guarantor's name and masked phone number. */
     struct bytes display_text;
-    struct bytes evidence_number; /* The matching record's evidence number. */
-    /* The name of the record field whose value `display_text` shows masked, or NULL. */
+    struct bytes evidence_number; /* of the matching record, or empty */
+    /* The field (sought_values.h) whose value `display_text` shows masked, or NULL. */
     const char  *masked_field;
 };
 struct loan_search {
@@ -49,16 +49,9 @@ enum gz_err loans_find_by_whole_number(const struct loan_search *s, struct bytes
 enum gz_err loan_search_undo_correction(const struct bank *bank, struct db *db,
                                         struct bytes contract_no, struct buf *out);
 
-/* Appends the loan's contract number as its records spell it: LS-1 for the typed ls—1. The
- * contract's spelling goes first. If no record has this number, the typed one is appended. */
-enum gz_err loan_search_recorded_number(const struct bank *bank, struct db *db, int64_t loan_id,
-                                        struct bytes typed, struct buf *out);
-
-/* Indexes the next few loans that have new records. *is_behind: more loans may be waiting. */
+/* Indexes the next few loans that have changed. *is_behind: more loans may be waiting. */
 enum gz_err loan_search_index_update(const struct bank *bank, struct db *db, bool *is_behind);
 /* Like loan_search_index_update, for read-only requests. If the database cannot be written at the
  * moment, it sets *is_behind instead of failing. */
 enum gz_err loan_search_index_update_if_writable(const struct bank *bank, struct db *db,
                                                  bool *is_behind);
-/* Returns the loan's lender, sub-branch and contract template. The strings point into `f`. */
-struct loan_lender_and_template loan_branch_and_template_of(const struct loan_facts *f);

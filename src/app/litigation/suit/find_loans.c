@@ -1,12 +1,12 @@
-#include "app/loan/find_loans.h"
+#include "app/litigation/suit/find_loans.h"
 
 #include <string.h>
 
+#include "app/litigation/suit/sought_values.h"
 #include "app/loan/loan_access_scope.h"
-#include "app/loan/conflicting_borrowers.h"
+#include "app/loan/searchable_loan.h"
 #include "app/record/loan_number.h"
 #include "app/record/lookup_hash.h"
-#include "base/folded_number.h"
 #include "base/name_character_variants.h"
 #include "base/refusal.h"
 #include "base/text.h"
@@ -23,30 +23,6 @@ enum {
     /* A search considers at most this many loans, in all sub-branches together. */
     CANDIDATES_MAX = 4000,
     READS_PER_RESULT = 4, /* A search reads at most this many loans for each result requested. */
-};
-
-/* The searched fields. If several match, the first one in this table is shown. */
-static const struct searchable_record_field {
-    const char *kind, *field, *label;
-    /* How search results mask the value, such as an identity or telephone number. */
-    enum mask   mask;
-    bool        is_name;
-} sought_fields[] = {
-    {"loan.contract", "borrower.name", "借款人", MASK_NONE, true},
-    {"loan.contract", "contract_no", "合同号", MASK_NONE, false},
-    {"loan.contract", "borrower.phone", "电话", MASK_PHONE, false},
-    {"loan.contract", "borrower.id_number", "证件号码", MASK_ID, false},
-    {"loan.contract", "borrower.credit_code", "信用代码", MASK_ID, false},
-    {"loan.party", "name", "", MASK_NONE, true},
-    {"loan.party", "person.name", "法定代表人或经营者", MASK_NONE, true},
-    {"loan.party", "enterprise.name", "经营实体", MASK_NONE, true},
-    {"loan.party", "phone", "电话", MASK_PHONE, false},
-    {"loan.party", "id_number", "证件号码", MASK_ID, false},
-    {"loan.party", "credit_code", "信用代码", MASK_ID, false},
-    {"loan.contract", "guarantor.name", "保证人", MASK_NONE, true},
-    {"loan.drawdown", "note_no", "借据号", MASK_NONE, false},
-    {LEDGER_KIND, "borrower.name", "借款人", MASK_NONE, true},
-    {LEDGER_KIND, "contract_no", "合同号", MASK_NONE, false},
 };
 
 /* --- normalising names and numbers ------------------------------------------------------------ */
@@ -139,42 +115,20 @@ static enum gz_err add_name_prefix_keys(const struct bank *bank, struct bytes na
     return GZ_OK;
 }
 
-static enum gz_err add_search_keys_for_field_value(const struct bank                    *bank,
-                                                   const struct searchable_record_field *f,
-                                                   struct bytes value, struct buf *keys)
+static enum gz_err add_search_keys_for_field_value(const struct bank         *bank,
+                                                   const struct sought_value *v, struct buf *keys)
 {
     DEFER(wiped_buf_fini) struct buf folded = {0};
-    TRY(normalise_for_index(value, &folded));
+    TRY(normalise_for_index(v->text, &folded));
     const struct bytes whole = buf_bytes(&folded), own = strip_leading_place_names_of_firm(whole);
     if (whole.n == 0) return GZ_OK;
     TRY(add_search_index_key(bank, whole, keys));
-    if (!f->is_name) return add_search_index_key(bank, last_digits_of_number(whole), keys);
+    if (!v->is_name) return add_search_index_key(bank, last_digits_of_number(whole), keys);
     TRY(add_name_prefix_keys(bank, own, keys));
     if (own.n < whole.n || !has_more_characters_than(own, PREFIX_MAX + 1)) return GZ_OK;
     /* A firm's name often begins with a two-character place name that users omit. So the name is
      * also indexed without its first two characters. */
     return add_name_prefix_keys(bank, bytes_slice(own, first_n_characters(own, 2).n, own.n), keys);
-}
-
-struct loan_lender_and_template loan_branch_and_template_of(const struct loan_facts *f)
-{
-    const struct voucher_record *first = loan_first_contract(f);
-    return (struct loan_lender_and_template){
-        first != NULL, loan_lender_or_sub_branch_name(f, "lender"),
-        loan_lender_or_sub_branch_name(f, "sub_branch"), loan_field_value(f, first, "template_id"),
-        loan_field_value(f, first, "template_version")};
-}
-
-/* Reads the loan's records that a search needs. Returns GZ_MISSING if the loan is destroyed or
- * damaged, so that the search skips it. Damage is reported when the whole loan is read. */
-static enum gz_err read_searchable_loan_records(const struct bank *bank, struct db *db,
-                                                int64_t loan_id, struct loan_facts *out)
-{
-    struct matter m;
-    enum gz_err   e = matter_get_id(db, loan_id, &m);
-    if (e == GZ_OK) e = loan_facts_read_searchable_records(bank, db, bytes_str(m.handle), out);
-    if (e == GZ_LIMIT) e = loan_facts_read_contract(bank, db, false, bytes_str(m.handle), out);
-    return e == GZ_OK || e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_MISSING;
 }
 
 struct loan_search_index_batch {
@@ -191,26 +145,27 @@ static void loan_search_index_batch_fini(struct loan_search_index_batch *batch)
     }
 }
 
-static enum gz_err make_loan_search_keys(const struct bank *bank, const struct loan_facts *f,
-                                         struct buf *keys)
+static enum gz_err make_loan_search_keys(const struct bank *bank, struct db *db,
+                                         const struct loan_facts *f, struct buf *keys)
 {
-    for (const struct searchable_record_field *s = sought_fields;
-         s < sought_fields + COUNT_OF(sought_fields); s++)
-        for (size_t i = 0; i < f->rows.records_n; i++)
-            if (record_is_current_and_of_kind(f, &f->rows.records[i], s->kind))
-                TRY(add_search_keys_for_field_value(
-                    bank, s, loan_field_value(f, &f->rows.records[i], s->field), keys));
+    DEFER(sought_values_fini) struct sought_values values = {0};
+    TRY(sought_values_read(bank, db, f, &values));
+    POOL_EACH(v, values) TRY(add_search_keys_for_field_value(bank, v, keys));
     return GZ_OK;
 }
 
 /* Stores a batch of index entries, skipping any loan that was destroyed after its records were
  * read. */
 static enum gz_err store_search_index_batch(struct db                            *db,
-                                            const struct loan_search_index_batch *batch)
+                                            const struct loan_search_index_batch *batch,
+                                            bool                                 *is_behind)
 {
     /* The commit is not synced at once. If a crash loses it, the loans are simply indexed again. */
     TRY(db_begin_pipelined(db, DB_SYNCED_LATER));
     DEFER(db_rollback) struct db *open = db;
+    const enum gz_err             e = loan_index_note_batch(db, &batch->next);
+    *is_behind |= e == GZ_CONFLICT;
+    if (e != GZ_OK) return e == GZ_CONFLICT ? GZ_OK : e;
     for (size_t i = 0; i < batch->next.n; i++) {
         const struct indexed_loan loan = {batch->next.loan_ids[i], batch->next.newest_record_id,
                                           loan_branch_and_template_of(&batch->facts[i]),
@@ -220,7 +175,6 @@ static enum gz_err store_search_index_batch(struct db                           
         TRY(matter_get_id(db, loan.id, &m));
         if (!matter_is_erased(&m)) TRY(loan_index_put(db, &loan));
     }
-    TRY(loan_index_set_last_indexed_record_id(db, batch->next.last_record_id));
     return db_commit(db);
 }
 
@@ -228,16 +182,16 @@ enum gz_err loan_search_index_update(const struct bank *bank, struct db *db, boo
 {
     DEFER(loan_search_index_batch_fini) struct loan_search_index_batch batch = {0};
     TRY(loan_index_find_unindexed_loans(db, &batch.next));
-    *is_behind = batch.next.last_record_id < batch.next.newest_record_id;
-    if (batch.next.last_record_id <= batch.next.after_record_id) return GZ_OK;
+    *is_behind = batch.next.is_more;
+    if (!batch.next.moves_on) return GZ_OK;
     for (size_t i = 0; i < batch.next.n; i++) {
         const enum gz_err e =
-            read_searchable_loan_records(bank, db, batch.next.loan_ids[i], &batch.facts[i]);
+            searchable_loan_read(bank, db, batch.next.loan_ids[i], &batch.facts[i]);
         if (e == GZ_MISSING) continue;
         TRY(e);
-        TRY(make_loan_search_keys(bank, &batch.facts[i], &batch.keys[i]));
+        TRY(make_loan_search_keys(bank, db, &batch.facts[i], &batch.keys[i]));
     }
-    return store_search_index_batch(db, &batch);
+    return store_search_index_batch(db, &batch, is_behind);
 }
 
 enum gz_err loan_search_index_update_if_writable(const struct bank *bank, struct db *db,
@@ -259,7 +213,7 @@ enum gz_err loan_search_undo_correction(const struct bank *bank, struct db *db,
     TRY(loan_index_find(db, lookup_hash_sought(bank, buf_bytes(&key)), ids, COUNT_OF(ids), &n));
     for (size_t i = 0; i < n; i++) {
         DEFER(loan_facts_fini) struct loan_facts f = {0};
-        const enum gz_err e = read_searchable_loan_records(bank, db, ids[i], &f);
+        const enum gz_err                        e = searchable_loan_read(bank, db, ids[i], &f);
         if (e == GZ_MISSING) continue;
         TRY(e);
         const struct voucher_record *contract = loan_contract_or_ledger(&f);
@@ -270,75 +224,29 @@ enum gz_err loan_search_undo_correction(const struct bank *bank, struct db *db,
     return GZ_OK;
 }
 
-enum gz_err loan_search_recorded_number(const struct bank *bank, struct db *db, int64_t loan_id,
-                                        struct bytes typed, struct buf *out)
-{
-    DEFER(loan_facts_fini) struct loan_facts f = {0};
-    DEFER(wiped_buf_fini) struct buf         sought = {0};
-    struct bytes                             found = {0};
-    const enum gz_err e = read_searchable_loan_records(bank, db, loan_id, &f);
-    if (e == GZ_MISSING) return buf_add(out, typed);
-    TRY(e);
-    TRY(folded_number_add(typed, &sought));
-    const struct voucher_record *contract = loan_contract_or_ledger(&f);
-    LOAN_RECORD_EACH(r, &f) {
-        DEFER(wiped_buf_fini) struct buf folded = {0};
-        const struct bytes               number = voucher_recorded(r, BYTES_LIT("contract_no"));
-        TRY(folded_number_add(number, &folded));
-        if (bytes_eq(buf_bytes(&folded), buf_bytes(&sought)) && (found.n == 0 || r == contract))
-            found = number;
-    }
-    return buf_add(out, found.n > 0 ? found : typed);
-}
-
 /* --- searching for loans ---------------------------------------------------------------------- */
 
-static enum gz_err value_matches_search(const struct searchable_record_field *s, struct bytes value,
-                                        struct bytes sought, bool *matches)
+static enum gz_err value_matches_search(const struct sought_value *v, struct bytes sought,
+                                        bool *matches)
 {
     DEFER(wiped_buf_fini) struct buf folded = {0};
-    TRY(loan_search_normalise_text(value, &folded));
-    *matches = s->is_name ? memmem(folded.p, folded.n, sought.p, sought.n) != NULL
+    TRY(loan_search_normalise_text(v->text, &folded));
+    *matches = v->is_name ? memmem(folded.p, folded.n, sought.p, sought.n) != NULL
                           : bytes_ends(buf_bytes(&folded), sought);
     return GZ_OK;
 }
 
-/* Describes a search hit by appending the value that matched. If the value belongs to a party other
- * than the borrower, that party's role and name come first. */
-static enum gz_err describe_loan_match(const struct loan_facts *f, const struct voucher_record *r,
-                                       const struct searchable_record_field *s, struct buf *out)
+/* Sets *out to the first value that matches, or leaves it. */
+static enum gz_err find_matching_value(const struct sought_values *values, struct bytes sought,
+                                       const struct sought_value **out)
 {
-    const struct bytes role = loan_field_value(f, r, "role");
-    const bool         is_borrower =
-        bytes_eq(role, loan_field_value(f, loan_first_contract(f), "borrower.kind")) || role.n == 0;
-    if (!is_borrower) {
-        TRY(buf_add(out, role));
-        TRY(buf_add(out, loan_field_value(f, r, "name")));
-        if (s->label[0] == 0) return GZ_OK;
+    POOL_EACH(v, *values) {
+        bool matches;
+        TRY(value_matches_search(v, sought, &matches));
+        if (!matches) continue;
+        *out = v;
+        break;
     }
-    TRY(buf_add_all(out, is_borrower ? "" : "，", s->label[0] == 0 ? "借款人" : s->label, " "));
-    return mask_add(s->mask, loan_field_value(f, r, s->field), out);
-}
-
-/* Finds the loan's first field that matches the search text, and fills *match, whose display text
- * is appended to the buffer `text_buffer`. Appends nothing if no field matches. */
-static enum gz_err find_matching_field_in_loan(const struct loan_facts *f, struct bytes sought,
-                                               struct buf               *text_buffer,
-                                               struct loan_search_match *match)
-{
-    for (const struct searchable_record_field *s = sought_fields;
-         s < sought_fields + COUNT_OF(sought_fields); s++)
-        for (size_t i = 0; i < f->rows.records_n; i++) {
-            const struct voucher_record *r = &f->rows.records[i];
-            bool                         matches = false;
-            if (record_is_current_and_of_kind(f, r, s->kind))
-                TRY(value_matches_search(s, loan_field_value(f, r, s->field), sought, &matches));
-            if (!matches) continue;
-            TRY(describe_loan_match(f, r, s, text_buffer));
-            *match = (struct loan_search_match){buf_bytes(text_buffer), r->id,
-                                                s->mask == MASK_NONE ? NULL : s->field};
-            return GZ_OK;
-        }
     return GZ_OK;
 }
 
@@ -417,7 +325,7 @@ static enum gz_err read_candidate_loan(const struct loan_search *s, int64_t id,
         if (c->read_ids[i] == id) return GZ_MISSING;
     TRY(loan_check_user_access(s->bank, s->db, s->permit, id));
     c->read_ids[c->read_n++] = id;
-    return read_searchable_loan_records(s->bank, s->db, id, out);
+    return searchable_loan_read(s->bank, s->db, id, out);
 }
 
 /* Removes the country code from a number copied from an address book: +86 154 0213 8884. */
@@ -439,15 +347,22 @@ enum gz_err loans_find(const struct loan_search *s, struct bytes text, bool *has
     TRY(collect_candidate_loans(s, text, sought, &c));
     *has_more = true;
     for (size_t i = 0; i < c.n; i++) {
-        DEFER(loan_facts_fini) struct loan_facts f = {0};
-        DEFER(wiped_buf_fini) struct buf         in = {0};
+        DEFER(loan_facts_fini) struct loan_facts       f = {0};
+        DEFER(wiped_buf_fini) struct buf               in = {0};
+        DEFER(sought_values_fini) struct sought_values values = {0};
+        const struct sought_value                     *v = NULL;
         if (c.read_n / READS_PER_RESULT == s->loans_max) return GZ_OK;
         const enum gz_err e = read_candidate_loan(s, c.ids[i], &c, &f);
-        if (e != GZ_OK && e != GZ_MISSING) return e;
-        struct loan_search_match match = {0};
-        TRY(find_matching_field_in_loan(&f, sought, &in, &match));
-        if (in.n > 0 && c.found_n++ == s->loans_max) return GZ_OK;
-        if (in.n > 0) TRY(s->found(s->ctx, &f, &match));
+        if (e == GZ_MISSING) continue;
+        TRY(e);
+        TRY(sought_values_read(s->bank, s->db, &f, &values));
+        TRY(find_matching_value(&values, sought, &v));
+        if (v == NULL) continue;
+        if (c.found_n++ == s->loans_max) return GZ_OK;
+        TRY(sought_value_describe(v, &in));
+        TRY(s->found(s->ctx, &f,
+                     &(struct loan_search_match){buf_bytes(&in), v->record,
+                                                 v->mask == MASK_NONE ? NULL : v->field}));
     }
     *has_more = c.n == CANDIDATES_MAX;
     return GZ_OK;

@@ -1,8 +1,8 @@
 /* A loan is found by what its records say now, by whoever reaches it. */
-#include "app/loan/find_loans.h"
+#include "app/litigation/suit/find_loans.h"
 #include "app/record/lookup_hash.h"
 
-#include "sources_fixture.h"
+#include "app/loan/sources_fixture.h"
 
 #define OF(number, event) ((struct sent){"core", event, number})
 
@@ -37,12 +37,13 @@ static void catch_up(struct installed_bank *b)
         assert_ok(loan_search_index_update(&b->f.bank, b->f.db, &is_behind));
 }
 
+/* The record P2 is another person's. */
 static const char *send_guarantor(struct installed_bank *b, struct sent s, const char *name)
 {
     return send_item(b, s, "loan.party",
-                     "'role':'保证人','name':'%s','id_type':'居民身份证','id_number':'" ZHOU
-                     "','phone':'15400007788'",
-                     name);
+                     "'role':'保证人','name':'%s','id_type':'居民身份证','id_number':'%s',"
+                     "'phone':'15400007788'",
+                     name, strcmp(s.event, "P2") == 0 ? "379999198103040072" : ZHOU);
 }
 
 static void by_names_and_numbers_however_they_are_typed(void **state)
