@@ -598,7 +598,7 @@ static const char version_24[] =
 /* Raise this number in each release that stores anything in a new way, with or without a step: a
  * new member, code or kind, or a new meaning of an old one. A program refuses a database that one
  * with a higher number has served (migration.h). */
-enum { STORED_FORMAT = 2 };
+enum { STORED_FORMAT = 3 };
 
 const char schema_stored_format[] = "CREATE TABLE stored_format ("
                                     " id INTEGER PRIMARY KEY CHECK (id = 1),"
