@@ -519,6 +519,42 @@ static void an_application_that_todays_rules_correct_joins_the_upgrades_list(voi
     assert_says(task_says(x, CHECK_COURT_UNTOLD), "欠款已结清");
 }
 
+static void guarantor_pays_part(struct sued *x, const char *note, const char *yuan)
+{
+    record_on(x->loan, "2025-05-20", "loan.repayment",
+              "'note_no':'%s','principal':'%s','interest':'0.00','penalty':'0.00',"
+              "'transaction_no':'T1','party.name':'周建'",
+              note, yuan);
+}
+
+static void a_statement_and_its_sheet_show_a_payment_once(void **state)
+{
+    record_note(*state, "JJ-2", "2024-06-03", "940.00");
+    struct sued *x = sued_open(state);
+    judge_case(x);
+    enter_judged(x, enter_judgment, "{" AS_STATED "}");
+    x->today = "2025-05-06";
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    hand_in_application(x);
+    x->today = "2025-06-06";
+    guarantor_pays_part(x, "JJ-1", "20000.00");
+    repay_note(x, "2025-05-20", "900.00", "0.00");
+    guarantor_pays_part(x, "JJ-2", "10000.00");
+    publish_all(x);
+    compose_motion(x, MOTION_STATEMENT, "{}");
+    char paid[128] = "";
+    JSON_EACH(row, json_path_get(x->text, "papers/1/rows"))
+        if (strcmp(json_string_value(json_array_get(row, 1)), "已付款") == 0)
+            (void)snprintf(paid + strlen(paid), sizeof paid - strlen(paid), "%s",
+                           json_string_value(json_array_get(row, 5)));
+    assert_string_equal(paid, "-30,000.00元-900.00元");
+    assert_sheet_adds_up(x);
+    assert_says(text_at(x, LETTER),
+                "共计30,900.00元，此前未告知贵院：2025年5月20日收到30,000.00元（周建支付，"
+                "其中借据JJ-1项下20,000.00元、借据JJ-2项下10,000.00元）；"
+                "2025年5月20日收到900.00元。");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -536,6 +572,7 @@ int main(int argc, char **argv)
         SUED_TEST(enforcement_brings_the_licence_from_the_settings),
         SUED_TEST(an_application_that_todays_rules_confirm_raises_no_task),
         SUED_TEST(an_application_that_todays_rules_correct_joins_the_upgrades_list),
+        SUED_TEST(a_statement_and_its_sheet_show_a_payment_once),
         cmocka_unit_test(a_shop_and_a_firm_are_named_as_in_the_complaint),
     };
     assert(argc > 1);

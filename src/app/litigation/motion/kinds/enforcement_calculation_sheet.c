@@ -2,7 +2,9 @@
 
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/course/confirmed_balance.h"
+#include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/state/debt_stop.h"
 #include "app/litigation/history/views/suit_papers.h"
 #include "app/litigation/judged/enforcement_requests.h"
@@ -238,6 +240,46 @@ static enum gz_err add_total_rows(struct calculation_sheet           *s,
                                 "申请执行的合计", .amount = requested_fen, .is_subtotal = true});
 }
 
+/* --- one row for the parts of a payment ------------------------------------------------------- */
+
+static void move_payment_step(struct debt_calculation_step *from, struct debt_calculation_step *to)
+{
+    to->amount += from->amount;
+    from->amount = 0;
+    for (size_t i = 0; i < OWED_BALANCES; i++) {
+        to->split[i] += from->split[i];
+        from->split[i] = 0;
+    }
+}
+
+/* Moves each part into the first step of its payment. Parts stay apart if a row of another kind
+ * stands between them, since that row's figures depend on the earlier part. */
+static enum gz_err join_parts_of_payments(const struct suit_in_history  *suit,
+                                          struct debt_calculation_steps *steps)
+{
+    if (steps->n == 0) return GZ_OK;
+    const struct received_payment **parts =
+        (const struct received_payment **)pool_alloc(&steps->pool, steps->n * sizeof *parts);
+    if (parts == NULL) return GZ_MEMORY;
+    POOL_EACH(m, suit->received_payments) {
+        const struct dated_sum *paid = judgment_recovery_of_payment(suit, m);
+        for (size_t i = 0; paid != NULL && i < steps->n; i++)
+            if (steps->all[i].payment == paid) parts[i] = m;
+    }
+    for (size_t i = 0, run = 0; i < steps->n; i++) {
+        struct debt_calculation_step *step = &steps->all[i];
+        if (step->kind != DEBT_STEP_PAYMENT && step->kind != DEBT_STEP_ROUNDING) run = i + 1;
+        for (size_t first = run; parts[i] != NULL && first < i; first++) {
+            if (parts[first] == NULL || steps->all[first].day != step->day ||
+                !whole_payment_has_both(parts[first], parts[i]))
+                continue;
+            move_payment_step(step, &steps->all[first]);
+            break;
+        }
+    }
+    return GZ_OK;
+}
+
 /* --- building the calculation sheet ----------------------------------------------------------- */
 
 static enum gz_err write_sheet_footer(const struct motion_builder *d, struct buf *out)
@@ -268,6 +310,8 @@ enum gz_err enforcement_sheet_make(const struct motion_builder *d, int64_t reque
     struct calculation_sheet s = {rows, .days_per_year = d->debt.operative_part->day_base};
     const char              *number = json_member_str(d->file.parties, "case_number");
     TRY(stopped_debt_list_steps(d->context->history, d->context->suit->reference, d->day, &steps));
+    TRY(join_parts_of_payments(
+        loan_history_suit_by_reference(d->context->history, d->context->suit->reference), &steps));
     if (!d->debt.operative_part->is_stand_in) TRY(add_rows_for_awarded_sums(&s, &d->debt));
     TRY(add_rows_for_calculated_sums(&s, &d->debt));
     POOL_EACH(step, steps)

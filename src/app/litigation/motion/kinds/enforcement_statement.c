@@ -8,8 +8,10 @@
 #include "app/litigation/history/build/finished_suits.h"
 #include "app/litigation/history/build/loan_history.h"
 #include "app/litigation/history/course/case_members.h"
+#include "app/litigation/history/debt/direct_payments.h"
 #include "app/litigation/history/debt/omitted_delay.h"
 #include "app/litigation/history/debt/stopped_debt.h"
+#include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/state/upgrade_mark.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
 #include "app/litigation/motion/kinds/routine_balances.h"
@@ -222,14 +224,67 @@ struct payment_lines {
     int64_t total;
 };
 
+/* Adds a loan's direct payments. The shares that loans have of one record become one again. */
+static void add_direct_payments(struct received_payment_list shares, struct memory_pool *pool,
+                                struct received_payment_list *all)
+{
+    POOL_EACH(share, shares) {
+        struct received_payment *same = NULL;
+        if (share->amount == 0 || !direct_payments_include(shares, share)) continue;
+        POOL_EACH(m, *all)
+            if (strcmp(m->record, share->record) == 0) same = m;
+        if (same == NULL) POOL_APPEND(pool, *all, share);
+        else same->amount += share->amount;
+    }
+}
+
+static struct received_payment_list list_direct_payments(const struct motion_builder *d,
+                                                         struct memory_pool          *pool)
+{
+    const struct motion_suit_context *m = d->context;
+    const struct shared_case         *c = shared_case_of_suit(m->history, m->suit->reference);
+    struct received_payment_list      all = {0};
+    add_direct_payments(d->debt.suit->received_payments, pool, &all);
+    if (c != NULL)
+        POOL_EACH(loan, c->loans)
+            if (is_other_covered_loan(m, loan)) add_direct_payments(loan->payments, pool, &all);
+    return whole_payments_join(all, pool);
+}
+
+static json_t *describe_payment(const struct received_payment *m)
+{
+    const bool has_payer = m->payer[0] != 0, has_parts = m->part_names != NULL;
+    return json_sprintf("%s收到%s%s%s%s%s%s%s%s", format_date_for_display(m->on).text,
+                        format_yuan_for_display(money_of_fen(m->amount)).text,
+                        has_payer || has_parts ? "（" : "", m->payer, has_payer ? "支付" : "",
+                        has_payer && has_parts ? "，" : "", has_parts ? "其中" : "",
+                        has_parts ? m->part_names : "", has_payer || has_parts ? "）" : "");
+}
+
+/* The court is told by the day's sum. If it knows some of that day's money, nobody can say which
+ * payments are new, and this returns false. */
+static bool name_payments_of_day(struct received_payment_list payments, struct dated_sum unknown,
+                                 json_t *lines)
+{
+    int64_t sum = 0;
+    POOL_EACH(m, payments) sum += days_since_1970_or_zero(m->on) == unknown.day ? m->amount : 0;
+    if (sum != unknown.amount) return false;
+    POOL_EACH(m, payments)
+        if (days_since_1970_or_zero(m->on) == unknown.day)
+            json_array_append_new(lines, describe_payment(m));
+    return true;
+}
+
 /* `sign` is 1 for the payments, and -1 for the reversals. */
-static struct payment_lines list_unknown(const struct enforcement_news *news, int sign)
+static struct payment_lines list_unknown(const struct enforcement_news *news,
+                                         struct received_payment_list payments, int sign)
 {
     struct payment_lines list = {json_array(), 0};
     POOL_EACH(one, news->unknown) {
         const int64_t amount = sign * one->amount;
         if (amount <= 0) continue;
         list.total += amount;
+        if (name_payments_of_day(payments, *one, list.lines)) continue;
         json_array_append_new(
             list.lines, json_sprintf("%s%s%s", format_date_for_display(date_of_days(one->day)).text,
                                      sign > 0 ? "收到" : "的",
@@ -265,7 +320,11 @@ static enum gz_err add_statement(struct motion_builder *d, const struct enforcem
 {
     static const char *const standings[] = {
         [DEBT_IS_OPEN] = "open", [DEBT_IS_COVERED] = "covered", [DEBT_IS_PAID] = "paid"};
-    const struct payment_lines paid = list_unknown(news, 1), reversed = list_unknown(news, -1);
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct received_payment_list  payments = list_direct_payments(d, &pool);
+    TRY(pool_check_for_failed_allocation(&pool));
+    const struct payment_lines paid = list_unknown(news, payments, 1),
+                               reversed = list_unknown(news, payments, -1);
     const struct loan_debt    *own = &d->debt.calculated;
     show_sum(d, "未告知的还款", paid.total);
     show_sum(d, "未告知的冲正", reversed.total);
