@@ -225,6 +225,45 @@ static void allocate_payments_of_one_day(const struct repayment_allocation_conte
     }
 }
 
+/* After a complaint's service, a claim may keep a repayment's booked split. Reports take that split
+ * only if the books have stated a balance since, and otherwise follow the contract's order. */
+static bool reports_booked_splits(const struct loan_note *n)
+{
+    return n->books != NULL ||
+           (n->balances.n > 0 && n->balances.all[n->balances.n - 1].day >= n->accelerated_on);
+}
+
+/* Adds an amount to the payment of its day, in a list of claim_payment that is sorted by day. */
+static enum gz_err add_to_payments(struct buf *list, struct date day, int64_t amount)
+{
+    struct claim_payment  one = {day, money_of_fen(amount)};
+    struct claim_payment *all = (void *)list->p;
+    size_t                at = list->n / sizeof one;
+    for (size_t i = 0; i < at; i++) {
+        if (date_to_days(all[i].date) != date_to_days(day)) continue;
+        all[i].amount = money_of_fen(money_fen(all[i].amount) + amount);
+        return GZ_OK;
+    }
+    TRY(buf_add(list, (struct bytes){(const uint8_t *)&one, sizeof one}));
+    all = (void *)list->p;
+    for (; at > 0 && date_to_days(all[at - 1].date) > date_to_days(day); at--)
+        all[at] = all[at - 1];
+    all[at] = one;
+    return GZ_OK;
+}
+
+static enum gz_err undo_splits(struct claim_loan_note *note, struct buf *payments)
+{
+    for (size_t i = 0; i < note->split_payments_n; i++) {
+        const struct claim_split_payment *p = &note->split_payments[i];
+        TRY(add_to_payments(payments, p->date,
+                            money_fen(p->principal) + money_fen(p->interest) +
+                                money_fen(p->penalty) + money_fen(p->compound)));
+    }
+    note->split_payments_n = 0;
+    return GZ_OK;
+}
+
 /* Splits each repayment on a defaulted loan note, up to `day`, into principal and interest.
  * `note_on_day` is the note's state on that day, before the day's repayments. */
 static enum gz_err allocate_repayments_of_one_note(const struct repayment_allocation_context *x,
@@ -238,12 +277,12 @@ static enum gz_err allocate_repayments_of_one_note(const struct repayment_alloca
     for (const struct loan_entry *e = x->calculation->entries;
          e < x->calculation->entries + x->calculation->entries_n; e++)
         if (is_valid_repayment_on_day(e, n, day)) sum += loan_sums_total(loan_sums_of_repayment(e));
-    const struct claim_payment more = {date_of_days(day), money_of_fen(sum)};
-    TRY(buf_add(&payments,
-                (struct bytes){(const uint8_t *)note.payments, note.payments_n * sizeof more}));
-    TRY(buf_add(&payments, (struct bytes){(const uint8_t *)&more, sizeof more}));
+    TRY(buf_add(&payments, (struct bytes){(const uint8_t *)note.payments,
+                                          note.payments_n * sizeof *note.payments}));
+    if (note_on_day->books == NULL && !reports_booked_splits(n)) TRY(undo_splits(&note, &payments));
+    if (sum > 0) TRY(add_to_payments(&payments, date_of_days(day), sum));
     note.payments = (const void *)payments.p;
-    note.payments_n += sum > 0;
+    note.payments_n = payments.n / sizeof *note.payments;
     const enum gz_err e = calculate_payment_splits(&note, date_of_days(day + 1), &memory, &r);
     if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_OK : e;
     for (const struct payment_share_of_note *p = r.payment_shares; p != NULL; p = p->next)

@@ -3,6 +3,7 @@
 #include "app/litigation/history/cache/loan_history_json.h"
 
 #include "app/litigation/judged_fixture.h"
+#include "app/loan/repayment_allocation.h"
 
 /* Each receipt is a line "suit day principal interest costs excess unsplit", in fen. The history
  * goes through the cache's form, as it does for the reports. */
@@ -56,6 +57,65 @@ static void before_a_judgment_the_contract_splits_whatever_the_books_say(void **
     record_repayment(d.sued.loan, "2025-05-01", "49000.00", "6000.00", "");
     assert_receipts(&d, "S 04-01 0 100000 0 0 0\nS 04-20 4614665 385335 0 0 0\n"
                         "S 05-01 5385335 8886 0 105779 0\n");
+}
+
+#define VALUE(name, text) {BYTES_LIT(name), BYTES_LIT(text)}
+#define RECORD_OF(name, list)                                                                      \
+    {.event_id = BYTES_LIT(name),                                                                  \
+     .kind = BYTES_LIT(name),                                                                      \
+     .fields_n = COUNT_OF(list),                                                                   \
+     .fields = (list)}
+
+/* A complaint has made the note due, with over 12,000 of interest. The books put 12,000 on the
+ * principal, and the claim follows them. */
+static struct repayment_allocation split_after_service(bool has_balance)
+{
+    struct loan_field_name_and_value contract[] = {VALUE("occurred_on", "2026-08-15"),
+                                                   VALUE("amount", "360000.00"),
+                                                   VALUE("rate", "7.2"),
+                                                   VALUE("term.start", "2026-08-15"),
+                                                   VALUE("term.end", "2027-08-15"),
+                                                   VALUE("penalty_rate", "10.8"),
+                                                   VALUE("day_base", "360"),
+                                                   VALUE("compound_rule", "不计收"),
+                                                   VALUE("allocation", "费用利息本金")},
+                                     drawdown[] = {VALUE("note_no", "1"),
+                                                   VALUE("amount", "360000.00"),
+                                                   VALUE("rate", "7.2"),
+                                                   VALUE("occurred_on", "2026-08-15"),
+                                                   VALUE("term.end", "2027-08-15"),
+                                                   VALUE("repayment_method", "按月付息到期还本"),
+                                                   VALUE("interest_day", "15")},
+                                     repayment[] = {VALUE("note_no", "1"),
+                                                    VALUE("occurred_on", "2027-02-12"),
+                                                    VALUE("principal", "12000.00"),
+                                                    VALUE("interest", "0"), VALUE("penalty", "0")},
+                                     balance[] = {VALUE("note_no", "1"),
+                                                  VALUE("occurred_on", "2027-01-31"),
+                                                  VALUE("balance", "360000.00"),
+                                                  VALUE("balance.interest", "11016.00")};
+    struct loan_record               records[] = {
+        RECORD_OF("loan.contract", contract), RECORD_OF("loan.drawdown", drawdown),
+        RECORD_OF("loan.repayment", repayment), RECORD_OF("loan.balance", balance)};
+    struct served_complaint served = {.day = (int32_t)date_to_days((struct date){2027, 1, 20})};
+    const struct loan_calc_input input = {{2027, 2, 13},
+                                          .records_n = COUNT_OF(records) - !has_balance,
+                                          .records = records,
+                                          .served_complaints = {&served, 1}};
+    DEFER(buf_fini) struct buf   memory = {0};
+    struct loan_calc_result      result = {0};
+    struct repayment_allocation  splits[COUNT_OF(records)] = {0};
+    const char                  *why;
+    assert_ok(loan_calculate_claim(&input, &memory, &result, &why));
+    assert_int_equal(result.claimed.principal, 34800000);
+    assert_ok(repayment_split_all_recorded_payments(&input, &result, 0, splits));
+    return splits[2];
+}
+
+static void after_the_service_the_contract_splits_unless_a_balance_has_come(void **)
+{
+    assert_int_equal(split_after_service(true).principal, 1200000);
+    assert_int_equal(split_after_service(false).interest, 1200000);
 }
 
 static void a_waiver_is_no_cash_and_keeps_its_own_share(void **state)
@@ -140,6 +200,7 @@ int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(before_a_judgment_the_contract_splits_whatever_the_books_say),
+        cmocka_unit_test(after_the_service_the_contract_splits_unless_a_balance_has_come),
         INSTALLED_TEST(a_waiver_is_no_cash_and_keeps_its_own_share),
         INSTALLED_TEST(under_a_judgment_money_counts_once_and_pays_costs_first),
         INSTALLED_TEST(seized_money_is_applied_first_and_dated_when_it_arrives),
