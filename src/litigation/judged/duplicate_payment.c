@@ -6,6 +6,7 @@
 #include "litigation/lenient_text_compare.h"
 
 enum pairing_round {
+    MATCH_BY_NUMBER_AND_ANSWER, /* as when staff have confirmed a court's booking */
     MATCH_BY_NUMBER,
     MATCH_BY_ANSWER,
     MATCH_BY_AMOUNT,
@@ -26,6 +27,12 @@ static enum payment_pairing *pairing_of(const struct reported_payments *p, struc
     return &p->pairs[at.transfer * p->repayments_n + at.repayment];
 }
 
+static bool share_number(const struct reported_payment *t, const struct reported_payment *r)
+{
+    return t->transaction_no.n > 0 && r->transaction_no.n > 0 &&
+           id_numbers_match(t->transaction_no, r->transaction_no);
+}
+
 static bool fits_round(const struct reported_payments *p, struct payment_pair at,
                        enum pairing_round round)
 {
@@ -33,12 +40,15 @@ static bool fits_round(const struct reported_payments *p, struct payment_pair at
                                   *r = &p->repayments[at.repayment];
     const bool has_numbers = t->transaction_no.n > 0 && r->transaction_no.n > 0;
     const bool is_near = r->day - t->day <= SAME_DAYS_AFTER;
+    const bool is_too_early = t->day - r->day > SAME_DAYS_BEFORE;
+    const bool is_said_same = *pairing_of(p, at) == PAIR_SAID_SAME;
     if (r->is_marked_separate || *pairing_of(p, at) == PAIR_SAID_APART) return false;
+    if (round == MATCH_BY_NUMBER_AND_ANSWER) return is_said_same && share_number(t, r);
     if (round == MATCH_BY_NUMBER)
-        return has_numbers && id_numbers_match(t->transaction_no, r->transaction_no);
-    if (round == MATCH_BY_ANSWER) return *pairing_of(p, at) == PAIR_SAID_SAME;
+        return share_number(t, r) && (!t->confirms_booking || (is_near && !is_too_early));
+    if (round == MATCH_BY_ANSWER) return is_said_same;
     if (has_numbers != (round >= NUMBERED_BY_AMOUNT)) return false;
-    if (t->day - r->day > SAME_DAYS_BEFORE || t->is_sent_by_payer || r->is_sent_by_payer ||
+    if (is_too_early || t->is_sent_by_payer || r->is_sent_by_payer ||
         party_labels_differ(t->payer, r->payer))
         return false;
     const bool may_be_late = r->is_from_court && t->duplicate_amount == 0;

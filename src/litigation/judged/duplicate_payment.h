@@ -24,6 +24,9 @@ struct reported_payment {
     /* For a transfer of property: an equal amount is doubtful, and another one is other money. */
     bool is_in_kind;
     bool is_from_court; /* for a repayment: the core system says so */
+    /* For a transfer: it has copied the number of the booking that it confirms. A core system may
+     * use that number again, so it names only bookings within the days above. */
+    bool confirms_booking;
 
     int64_t duplicate_amount; /* output: how much of the amount was reported twice */
     int64_t paired_amount;    /* output: the same with the doubtful amounts */

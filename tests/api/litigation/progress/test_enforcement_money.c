@@ -1,5 +1,7 @@
 /* Doubtful payments, property taken in payment, stays, expected money and 执行和解. */
+#include "app/litigation/history/build/shared_case_money.h"
 #include "app/litigation/history/cache/loan_history_json.h"
+#include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/plan_status.h"
 #include "app/litigation/history/debt/stopped_debt.h"
@@ -126,11 +128,41 @@ static void a_courts_booked_money_becomes_a_transfer_with_its_source(void **stat
     assert_int_equal(confirm_booking(&d, booking, ",'source':'扣划 2025-06-17 存款'"), GZ_CONFLICT);
 }
 
+static void a_confirmation_ignores_another_payment_with_its_number(void **state)
+{
+    DESK;
+    char booking[sizeof d.record];
+    STEP("measure", "06-17", "扣划", ",'thing':'存款'");
+    record_repayment(d.sued.loan, "2025-06-05", "2000.00", "0.00", ",'transaction_no':'0001'");
+    record_repayment(d.sued.loan, "2025-07-04", "10000.00", "0.00",
+                     ",'transaction_no':'0001','channel':'法院执行款'");
+    read_debt(&d);
+    (void)snprintf(booking, sizeof booking, "%s", d.debt.received.all[1].record);
+    assert_ok(confirm_booking(&d, booking, ",'source':'扣划 2025-06-17 存款'"));
+    assert_int_equal(tasks(&d, CHECK_COURT_MONEY), 0);
+    assert_int_equal(d.debt.received.all->amount, 200000);
+    assert_int_equal(d.debt.recovered, 1250000);
+}
+
 static void book_part(struct judged_desk *d, const char *note, const char *yuan, const char *more)
 {
     record_on(d->sued.loan, "2025-07-04", "loan.repayment",
               "'note_no':'%s','principal':'%s','interest':'0.00','penalty':'0.00',%s", note, yuan,
               more);
+}
+
+static struct judged_desk open_with_three_notes(void **state)
+{
+    struct judged_desk d = {.sued = draft_suit_saying(state, SUIT),
+                            .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
+                            .today = "2025-07-11",
+                            .settings = json_object()};
+    record_drawdown(d.sued.loan, "2024-03-01", "JJ-2", "2024-06-03");
+    record_drawdown(d.sued.loan, "2024-03-01", "JJ-3", "2024-06-03");
+    add_filing(&d.sued, "S", "{'subject':['JJ-1','JJ-2','JJ-3']," BOTH "}", DOCKET(IN_FORCE));
+    await_trusted_clock(&d);
+    take_step(&d, enter_judgment, "{" AS_STATED "}");
+    return d;
 }
 
 /* It answered about the first part alone. */
@@ -146,16 +178,7 @@ static enum gz_err set_apart_as_older_release(struct judgment_entry_request *x)
 
 static void a_stored_answer_holds_for_its_part_and_a_new_one_for_the_payment(void **state)
 {
-    DEFER(judged_desk_fini) struct judged_desk d = {
-        .sued = draft_suit_saying(state, SUIT),
-        .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
-        .today = "2025-07-11",
-        .settings = json_object()};
-    record_drawdown(d.sued.loan, "2024-03-01", "JJ-2", "2024-06-03");
-    record_drawdown(d.sued.loan, "2024-03-01", "JJ-3", "2024-06-03");
-    add_filing(&d.sued, "S", "{'subject':['JJ-1','JJ-2','JJ-3']," BOTH "}", DOCKET(IN_FORCE));
-    await_trusted_clock(&d);
-    take_step(&d, enter_judgment, "{" AS_STATED "}");
+    DEFER(judged_desk_fini) struct judged_desk d = open_with_three_notes(state);
     book_part(&d, "JJ-1", "1000.00", "'transaction_no':'T1'");
     book_part(&d, "JJ-2", "2000.00", "'transaction_no':'T1'");
     PAY("07-04", "10000");
@@ -187,6 +210,64 @@ static void a_paid_case_keeps_a_match_that_is_doubtful_today(void **state)
     cache_history(&d);
     run_upgrade_step(&d);
     assert_true(owed(&d) == 0 && d.debt.is_paid && d.debt.recovered == 11000000);
+}
+
+/* Pairs and divides the money anew, as a case with several loans does. */
+static struct case_loan divide_as_case(const struct judged_desk *d)
+{
+    struct case_loan loan = {"S", "HT-1", .alone = d->history, .suit = d->history->suits.all};
+    assert_ok(
+        shared_case_money_divide(&(struct shared_case){.loans = {&loan, 1}}, &d->history->pool));
+    return loan;
+}
+
+/* That release paired the parts in the order of their arrival, and so left the rest on JJ-1. */
+static void a_paid_case_keeps_the_rest_of_a_payment_on_its_note(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_with_three_notes(state);
+    book_part(&d, "JJ-2", "100000.00", "'transaction_no':'T1'");
+    book_part(&d, "JJ-1", "100000.00", "'transaction_no':'T1'");
+    take_step(&d, enter_received_enforcement_money,
+              "{'on':'2025-07-04','amount':'150000','way':'法院执行款','voucher_no':'T1'}");
+    read_debt(&d);
+    struct suit_in_history  *suit = d.history->suits.all;
+    struct received_payment *rest = suit->received_payments.all;
+    rest->record = rest[1].matching_repayments.all[1].record;
+    suit->paid_on = day_of_text("2025-07-04");
+    cache_history(&d);
+    run_upgrade_step(&d);
+    const struct case_loan loan = divide_as_case(&d);
+    assert_false(loan.has_lost_mark);
+    assert_string_equal(loan.payments.all->note, "JJ-1");
+    assert_int_equal(loan.payments.all->amount, 5000000);
+}
+
+static void a_paid_loan_of_a_case_has_no_money_in_doubt(void **state)
+{
+    DESK;
+    REPAY("06-30", "60000.00");
+    PAY("07-04", "100000");
+    read_debt(&d);
+    assert_int_equal(divide_as_case(&d).payments.all[1].doubtful_repayments.n, 1);
+    upgrade_from_release_without_stops(&d, "2025-07-04");
+    assert_int_equal(divide_as_case(&d).payments.all[1].doubtful_repayments.n, 0);
+}
+
+static void a_sheets_one_sum_of_interest_does_not_compound(void **)
+{
+    DEFER(json_unref) json_t *apart =
+        json_of_quoted("{'interest':'4500.00','penalty':'0.00','compound_rate':'年利率7.2%'}");
+    DEFER(json_unref) json_t *lump =
+        json_of_quoted("{'interest':'22800.00','compound_rate':'年利率7.2%'}");
+    struct judgment_entry sheets[] = {{.stored = apart}, {.stored = lump}};
+    for (size_t i = 0; i < COUNT_OF(sheets); i++) {
+        sheets[i].kind = ENTRY_IS_BALANCE;
+        sheets[i].ground = GROUND_SHEET;
+        sheets[i].is_in_force = true;
+    }
+    const struct suit_in_history suit = {.entries = {sheets, COUNT_OF(sheets)}};
+    assert_false(confirmed_balance_lacks_base_of_compounding(&suit, &sheets[0]));
+    assert_true(confirmed_balance_lacks_base_of_compounding(&suit, &sheets[1]));
 }
 
 static void a_car_lowers_the_debt_and_is_no_cash(void **state)
@@ -410,6 +491,10 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_courts_booked_money_becomes_a_transfer_with_its_source),
         INSTALLED_TEST(a_stored_answer_holds_for_its_part_and_a_new_one_for_the_payment),
         INSTALLED_TEST(a_paid_case_keeps_a_match_that_is_doubtful_today),
+        INSTALLED_TEST(a_confirmation_ignores_another_payment_with_its_number),
+        INSTALLED_TEST(a_paid_case_keeps_the_rest_of_a_payment_on_its_note),
+        INSTALLED_TEST(a_paid_loan_of_a_case_has_no_money_in_doubt),
+        cmocka_unit_test(a_sheets_one_sum_of_interest_does_not_compound),
         INSTALLED_TEST(a_car_lowers_the_debt_and_is_no_cash),
         INSTALLED_TEST(a_stay_stops_the_sum_unless_its_reason_lets_interest_run),
         INSTALLED_TEST(a_measure_has_its_deadline_and_then_its_money),

@@ -55,13 +55,16 @@ static void add_booked_part(struct received_payment_list *repayments, struct rec
 }
 
 /* A transfer that was entered on one loan may be booked on another, so each loan's own pairing is
- * undone, and all money is paired together. */
+ * undone, and all money is paired together. The loans' answers and marks all apply to that. */
 static struct received_payment_list gather_payments(struct case_division *x)
 {
     struct received_payment_list transfers = {0}, repayments = {0};
     struct suit_in_history       whole = {0};
     POOL_EACH(one, *x) {
         POOL_EACH(e, one->loan->suit->entries) POOL_APPEND(x->pool, whole.entries, e);
+        POOL_EACH(m, one->loan->suit->upgrade.payments)
+            POOL_APPEND(x->pool, whole.upgrade.payments, m);
+        one->records = (struct identifier_list){0};
         POOL_EACH(own, one->loan->suit->received_payments) {
             struct received_payment m = *own;
             struct bytes            record = bytes_str(m.record);
@@ -108,16 +111,18 @@ static bool covers_marked_shares(const struct case_division  *x,
     return rest >= 0;
 }
 
-/* A loan's own records do not show a reversal on another loan. */
-static void end_marks_of_reversed_money(const struct case_division  *x,
+/* A loan's own records do not show a reversal on another loan. Returns whether a mark has ended. */
+static bool end_marks_of_reversed_money(const struct case_division  *x,
                                         struct received_payment_list payments)
 {
+    bool has_ended = false;
     POOL_EACH(one, *x)
         POOL_EACH(m, one->loan->suit->upgrade.payments)
-            one->loan->has_lost_mark |=
-                m->share > 0 && !covers_marked_shares(x, payments, m->record);
+            if (m->share > 0 && !covers_marked_shares(x, payments, m->record))
+                has_ended = one->loan->has_lost_mark = true;
     POOL_EACH(one, *x)
         if (one->loan->has_lost_mark) one->loan->suit->upgrade = (struct upgrade_mark){0};
+    return has_ended;
 }
 
 /* --- what each loan owed when a payment came -------------------------------------------------- */
@@ -333,6 +338,9 @@ static struct received_payment share_of_loan(const struct case_division   *x,
     POOL_EACH(part, p->whole->matching_repayments)
         if (identifier_list_contains(one->records, bytes_str(part->record)))
             POOL_APPEND(x->pool, m.matching_repayments, part);
+    /* Only the open loans ask, so that a paid one keeps its figures. */
+    if (upgrade_mark_is_paid(&one->loan->suit->upgrade))
+        m.doubtful_repayments = (struct received_payment_list){0};
     if (own == p->source) return m;
     m.other_contract = x->all[p->source].loan->contract_no;
     m.place = place_on_other_loan(&m);
@@ -512,9 +520,11 @@ enum gz_err shared_case_money_divide(struct shared_case *c, struct memory_pool *
                               .pool = pool};
     POOL_EACH(loan, c->loans) POOL_APPEND(pool, x, &(struct loan_in_division){.loan = loan});
     if (x.all == NULL) return pool_check_for_failed_allocation(pool);
-    const struct received_payment_list payments = gather_payments(&x);
-    TRY(pool_check_for_failed_allocation(pool));
-    if (!c->lacks_a_loan) end_marks_of_reversed_money(&x, payments);
+    struct received_payment_list payments;
+    do {
+        payments = gather_payments(&x);
+        TRY(pool_check_for_failed_allocation(pool));
+    } while (!c->lacks_a_loan && end_marks_of_reversed_money(&x, payments));
     POOL_EACH(one, x) reset_worksheet(one);
     sort_by_day_of_recovery(payments);
     POOL_EACH(m, payments) TRY(divide_payment(&x, m));

@@ -52,18 +52,19 @@ static bool leaves_penalty_blank(const struct judgment_entry *entry)
            balance_text(entry, confirmed_balance_components[OWED_PENALTY].key)[0] == 0;
 }
 
+/* Penalty interest may have accrued since, even if the earlier balance had none. Without such a
+ * balance, the import has already set the rate aside (case_gap.c). */
 bool confirmed_balance_lacks_base_of_compounding(const struct suit_in_history *suit,
                                                  const struct judgment_entry  *entry)
 {
-    int64_t penalty = 0;
     if (!leaves_penalty_blank(entry) || !is_compound_rate(balance_text(entry, "compound_rate")))
         return false;
     POOL_EACH(earlier, suit->entries) {
         if (earlier == entry) break;
         if (judgment_entry_is_in_force(earlier, ENTRY_IS_BALANCE) && !leaves_penalty_blank(earlier))
-            penalty = balance_fen(earlier, confirmed_balance_components[OWED_PENALTY].key);
+            return true;
     }
-    return penalty > 0;
+    return false;
 }
 
 /* Only an import stores a balance without its paper. Staff's form leaves none of these open. */

@@ -163,16 +163,17 @@ static struct reported_payment report_payment(const struct received_payment *m)
 {
     const bool is_from_court =
         !m->is_staff_entered_transfer && strcmp(m->channel, MONEY_FROM_COURT) == 0;
-    return (struct reported_payment){days_since_1970_or_zero(m->on),
-                                     m->amount,
-                                     bytes_str(m->transaction_no),
-                                     bytes_str(is_from_court ? "" : m->payer),
-                                     .is_sent_by_payer =
-                                         duplicate_payment_is_direct_channel(m->channel) ||
-                                         strcmp(m->channel, COSTS_FROM_PAYER) == 0,
-                                     .is_marked_separate = m->not_duplicate_record[0] != 0,
-                                     .is_in_kind = m->is_in_kind,
-                                     .is_from_court = is_from_court};
+    return (struct reported_payment){
+        days_since_1970_or_zero(m->on),
+        m->amount,
+        bytes_str(m->transaction_no),
+        bytes_str(is_from_court ? "" : m->payer),
+        .is_sent_by_payer = duplicate_payment_is_direct_channel(m->channel) ||
+                            strcmp(m->channel, COSTS_FROM_PAYER) == 0,
+        .is_marked_separate = m->not_duplicate_record[0] != 0,
+        .is_in_kind = m->is_in_kind,
+        .is_from_court = is_from_court,
+        .confirms_booking = m->is_staff_entered_transfer && m->confirms[0] != 0};
 }
 
 static enum payment_pairing answer_about_pair(const struct suit_in_history  *suit,
@@ -233,23 +234,41 @@ static void report_whole_payments(struct money_pairing *x)
                 answer_about_pair(x->suit, &x->transfers.all[t], &x->parts.all[i]);
 }
 
-/* Sets the parts' shares of `common` fen. It takes them in the order of their notes, so that the
- * order of their arrival does not decide which note keeps a rest. */
-static void share_among_parts(const struct money_pairing *x, size_t whole, int64_t common)
+/* Returns the fen of a part that are unpaired. It may leave out those that a paid case has counted
+ * as money of their own. */
+static int64_t free_fen_of_part(const struct money_pairing *x, size_t i, bool spares_marked)
 {
-    for (size_t i = 0; i < x->parts.n; i++) x->paired[i].share = 0;
+    const char *record = x->parts.all[i].record;
+    return x->paired[i].unpaired -
+           (spares_marked ? upgrade_mark_share(&x->suit->upgrade, record) : 0);
+}
+
+/* Takes the parts in the order of their notes, so that the order of their arrival does not decide
+ * which note keeps a rest. Returns what is left of `common`. */
+static int64_t take_from_parts(const struct money_pairing *x, size_t whole, bool spares_marked,
+                               int64_t common)
+{
     while (common > 0) {
         size_t next = SIZE_MAX;
         for (size_t i = 0; i < x->parts.n; i++)
-            if (x->paired[i].whole == whole && x->paired[i].unpaired > 0 &&
+            if (x->paired[i].whole == whole && free_fen_of_part(x, i, spares_marked) > 0 &&
                 (next == SIZE_MAX || strcmp(x->parts.all[i].note, x->parts.all[next].note) < 0))
                 next = i;
-        assert(next != SIZE_MAX);
-        struct paired_part *part = &x->paired[next];
-        part->share = common < part->unpaired ? common : part->unpaired;
-        part->unpaired -= part->share;
-        common -= part->share;
+        if (next == SIZE_MAX) break;
+        const int64_t most = free_fen_of_part(x, next, spares_marked);
+        const int64_t taken = common < most ? common : most;
+        x->paired[next].share += taken;
+        x->paired[next].unpaired -= taken;
+        common -= taken;
     }
+    return common;
+}
+
+/* Sets the parts' shares of `common` fen. A paid case keeps each rest on the part that had it. */
+static void share_among_parts(const struct money_pairing *x, size_t whole, int64_t common)
+{
+    for (size_t i = 0; i < x->parts.n; i++) x->paired[i].share = 0;
+    (void)take_from_parts(x, whole, false, take_from_parts(x, whole, true, common));
 }
 
 static void add_pairs_to_transfers(const struct money_pairing *x, bool of_doubts)

@@ -47,7 +47,8 @@ bool upgrade_mark_pairs(const struct upgrade_mark *mark, const char *transfer,
                         const char *repayment)
 {
     POOL_EACH(m, mark->payments)
-        if (strcmp(m->record, transfer) == 0)
-            return identifier_list_contains(m->bookings, bytes_str(repayment));
+        if (strcmp(m->record, transfer) == 0 &&
+            identifier_list_contains(m->bookings, bytes_str(repayment)))
+            return true;
     return false;
 }
