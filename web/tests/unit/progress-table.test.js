@@ -295,6 +295,24 @@ describe('a pasted list', () => {
     table.tick(first, true)
     expect(shown(table, 'on')).toEqual(['唐雨0 2027-01-08', '王伟0 2027-01-08'])
   })
+  test.each([
+    ['是否退回', '是', false],
+    ['退回原因', '地址不详', false],
+    ['未送达原因', '迁移新址', false],
+    ['退回/拒收日期', '2027-1-9', false],
+    ['是否退回', '否', true],
+    ['是否退回', '未退回', true],
+    ['退回原因', '', true],
+    ['退回原因', '—', true],
+    ['退回次数', '0', true],
+    ['结果（签收/退回）', '本人签收', true],
+  ])('under the heading %s, with "%s" the row is ticked: %s', (heading, cell, isTicked) => {
+    const table = paste('served', [
+      ['案号', '受送达人', '送达方式', '送达日期', heading],
+      [number(2), '王伟', '邮寄', '2027-1-8', cell],
+    ])
+    expect(shown(table)).toEqual(isTicked ? ['王伟0'] : [])
+  })
   test('a later step that has not happened denies nothing', () => {
     const table = paste('fee_due', [
       ['案号', '受理费', '状态'],

@@ -313,6 +313,10 @@ const readValues = (q: ListQuestion, columns: ListColumn[], cells: string[]): Va
 
 const FAILURE =
   /失败|[不未]成功|退回|退件|拒[收签绝]|查无|无人(?!机)|无法|未能|未果|不予|取消|作废|无效/
+const NO_FAILURE = RegExp(
+  `^(|否|不是|不适用|正常|[×✗]|no?|false|n/a|[-—－/0.]+|(未|暂?无|没有)被?(${FAILURE.source})?)$`,
+  'i',
+)
 /** The words for each step's own success. A fee notice is no less received for being 未缴费. */
 const SERVICE = '送达|送到|签收|妥投|投递|收到|领取'
 const SUCCESS: Record<string, string> = {
@@ -331,9 +335,14 @@ const SUCCESS: Record<string, string> = {
 }
 const saysNo = (event: string, heading: string, cell: string): boolean => {
   const success = `(${[SUCCESS[event] ?? [], '成功'].flat().join('|')})`
+  const tellsOfFailure = (text: string) =>
+    FAILURE.test(text) || RegExp(`(未|没有|待)${success}`).test(text)
+  // Under 是否退回 or 退回原因, anything but a no reports a failure. 签收/退回 may head either.
+  if (heading.split(/[/、或]/).every(tellsOfFailure))
+    return !NO_FAILURE.test(cell) && !RegExp(`^(已|本人)?${success}+$`).test(cell)
   if (/^(否|未|无|[×✗N])$/i.test(cell))
     return RegExp(`^(是否已?|已)${success}+$|${success}(与否|结果|状态|情况)$|^结果$`).test(heading)
-  return FAILURE.test(cell) || RegExp(`(未|没有|待)${success}`).test(cell)
+  return tellsOfFailure(cell)
 }
 const findDenial = (q: ListQuestion, columns: ListColumn[], cells: string[]) => {
   const denies = ({ title, field, finds }: ListColumn, i: number) =>
