@@ -3,6 +3,7 @@
 #include "store/db/sql_query_helpers.h"
 #include "store/loan_matters.h"
 #include "store/people/loan_index_branches.h"
+#include "store/people/loan_index_progress.h"
 
 static_assert(LOAN_INDEX_PART == 256, "as the statements below have it");
 
@@ -173,6 +174,14 @@ static enum gz_err read_position(struct db *db, struct unindexed_loan_batch *out
                                          .last_record_id = column_i64(&q, 2),
                                          .last_edit_id = column_i64(&q, 3),
                                          .ledgers_until = column_i64(&q, 4)};
+    return GZ_OK;
+}
+
+enum gz_err loan_index_has_all_records(struct db *db, bool *out)
+{
+    struct unindexed_loan_batch now;
+    TRY(read_position(db, &now));
+    *out = now.last_record_id >= now.newest_record_id;
     return GZ_OK;
 }
 

@@ -9,16 +9,27 @@
 #include "app/record/loan_number.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/loan/loan_record_fields.h"
+#include "store/people/loan_index_progress.h"
 
 /* A spreadsheet turns a text of up to 15 digits into a number. */
 enum { NUMBER_DIGITS_MAX = 15, LOST_ZEROS_MAX = 8, PADDED_SIZE = 24, CANDIDATES_MAX = 12 };
 #define LOST_ZEROS "表格软件可能去掉了开头的 0，请把该列设为文本后重新导出"
 
+/* The job may have many parties left to index, and an import seeks none. */
+static enum gz_err index_new_records(const struct litigation_context *l)
+{
+    for (;;) {
+        bool has_all, is_behind;
+        TRY(loan_index_has_all_records(l->db, &has_all));
+        if (has_all) return GZ_OK;
+        TRY(loan_search_index_update(l->bank, l->db, &is_behind));
+        if (!is_behind) return GZ_OK;
+    }
+}
+
 enum gz_err contract_search_prepare(const struct import_source *source)
 {
-    enum gz_err e = GZ_OK;
-    for (bool is_behind = true; is_behind && e == GZ_OK;)
-        e = loan_search_index_update(source->l->bank, source->l->db, &is_behind);
+    const enum gz_err e = index_new_records(source->l);
     return e == GZ_BUSY || e == GZ_IO ? GZ_OK : e;
 }
 

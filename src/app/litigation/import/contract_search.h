@@ -3,7 +3,7 @@
 #pragma once
 #include "app/litigation/import/import_kind.h"
 
-/* Brings the search index up to date. Call it once, before the others. */
+/* Brings the search index's numbers up to date. Call it once, before the others. */
 enum gz_err contract_search_prepare(const struct import_source *source);
 /* If exactly one stored loan has the note, this writes its contract number into the row's first
  * column. A case whose ledger had no contract numbers has the note's number as its own. */

@@ -1,6 +1,8 @@
 /* A loan is found by what its records say now, by whoever reaches it. */
 #include "app/litigation/suit/find_loans.h"
+#include "app/litigation/import/contract_search.h"
 #include "app/record/lookup_hash.h"
+#include "store/db/sql_query_helpers.h"
 
 #include "app/loan/sources_fixture.h"
 
@@ -106,6 +108,24 @@ static void a_correction_counts_and_the_old_value_finds_nothing(void **state)
     expect_found(b, "分行", "4321", "HT-1:电话 154****4321;");
 }
 
+static void an_import_waits_only_for_new_records(void **state)
+{
+    struct installed_bank          *b = *state;
+    const struct litigation_context l = {.bank = &b->f.bank, .db = b->f.db};
+    struct unindexed_loan_batch     next;
+    ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
+    ACCEPTED(send_drawdown(b, OF("HT-1", "D1"), "JJ-990055"));
+    assert_ok(contract_search_prepare(&(struct import_source){.l = &l}));
+    expect_found(b, "分行", "990055", "HT-1:借据号 JJ-990055;");
+    /* An upgrade leaves the earlier ledgers to the job. */
+    assert_ok(db_begin(b->f.db));
+    assert_ok(DB_RUN(b->f.db, "UPDATE label_feed SET ledgers_until = after_record"));
+    assert_ok(db_commit(b->f.db));
+    assert_ok(contract_search_prepare(&(struct import_source){.l = &l}));
+    assert_ok(loan_index_find_unindexed_loans(b->f.db, &next));
+    assert_true(next.moves_on);
+}
+
 /* More than a lot of them, and more than a part of the index holds. */
 static void the_newest_of_many_are_found_and_the_oldest_too(void **state)
 {
@@ -137,6 +157,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(by_names_and_numbers_however_they_are_typed),
         INSTALLED_TEST(a_variant_character_and_any_dot_find_the_name),
         INSTALLED_TEST(a_correction_counts_and_the_old_value_finds_nothing),
+        INSTALLED_TEST(an_import_waits_only_for_new_records),
         INSTALLED_TEST(the_newest_of_many_are_found_and_the_oldest_too),
     };
     assert(argc > 1);
