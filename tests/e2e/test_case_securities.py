@@ -86,7 +86,8 @@ def check_sheet(bank):
     check("the application asks about each thing, and follows the answers",
           FLAT in priorities(text) and CAR not in priorities(text), text)
     check("the guarantor has his limit, and the mortgagor owes nothing himself",
-          "30,000.00元" in text and f"{OWNER}对" not in text and "50万" not in text, text)
+          "30,000.00元" in text and f"{OWNER}对上述债务仅以{FLAT}" in text and "50万" not in text,
+          text)
     check("the same rows change nothing", previewed(bank, row, flat)["verdict"] == "equal")
     item = previewed(bank, row | {"抵质押登记": "正式", "保证最高债权额": "40000",
                                   "质押物": DEPOSIT})
@@ -97,6 +98,56 @@ def check_sheet(bank):
     item = previewed(bank, case(9, DUE, 抵押物=f"{CAR}；{FLAT}", 抵押人=f"{BORROWER}、{OWNER}"))
     check("two things and two owners are not paired by a guess", "每行写一件" in str(item), item)
     return suit
+
+
+def conflicts(item):
+    return [one["after"] for one in item["changes"] if one.get("conflict")]
+
+
+def check_later_owners(bank):
+    row = case(10, DUE, 抵押物=FLAT, 抵押人=BORROWER)
+    [suit] = bank.import_cases(row)
+    other = row | {"抵押人": OWNER, "备注": "已核对"}
+    item = previewed(bank, other)
+    bank.import_cases(other)
+    check("another owner in the first one's place is a conflict, and no defendant",
+          OWNER in conflicts(item) and list(roles(bank, suit)) == [BORROWER], item)
+    both = row | {"抵押人": f"{BORROWER}、{OWNER}"}
+    bank.import_cases(both)
+    [flat] = securities(bank, suit)["entries"]
+    check("a further owner is added, once",
+          f"{BORROWER}、{OWNER}" in flat["value"] and OWNER in roles(bank, suit)
+          and previewed(bank, both)["verdict"] == "equal", flat)
+    delete(bank, suit, FLAT)
+    item = previewed(bank, row | {"抵押人": f"{BORROWER}、{OWNER}、{SURETY}"})
+    check("nobody is sued for a thing that staff have deleted",
+          item["verdict"] == "conflict" and set(conflicts(item)) == {SURETY}, item)
+
+
+def check_words_for_owners(bank):
+    words = ("本人", "借款人", "同上", "无")
+    suits = bank.import_cases(*(case(11 + n, DUE, 抵押物=FLAT, 抵押人=word)
+                                for n, word in enumerate(words)))
+    seen = [(list(roles(bank, suit)), BORROWER in securities(bank, suit)["entries"][0]["value"])
+            for suit in suits]
+    check("本人 is the borrower, and no such word is a person",
+          seen == [([BORROWER], word != "无") for word in words], seen)
+    items = bank.upload([case(15, DUE, 抵押物=FLAT, 抵押人="本人", 借款人=f"{BORROWER}、{OWNER}"),
+                         case(16, DUE, 抵押物=FLAT, 抵押人="保证人")]).preview()["items"]
+    check("a word that may mean several people is refused",
+          [one["verdict"] for one in items] == ["wrong", "wrong"], items)
+
+
+def check_words_in_loans(bank):
+    loan = {"合同编号": "DK-1", "借款人": BORROWER, "借款人证件号码": NUMBER,
+            "放款金额": "90000", "放款日": "2025-04-15", "到期日": "2026-04-14", "年利率": "7.2%",
+            "还款方式": "利随本清", "余额基准日": "2026-10-31", "本金余额": "64000", "欠息": "2150",
+            "经办支行": "青棠支行", "抵押物": FLAT}
+    named, own, unclear = (previewed(bank, loan | {"抵押人": word})
+                            for word in (BORROWER, "本人", "保证人"))
+    check("a sheet of loans reads such words alike",
+          named == own and (own["verdict"], unclear["verdict"]) == ("new", "wrong"),
+          (named, own, unclear))
 
 
 def check_named_priorities(bank):
@@ -180,6 +231,26 @@ def check_settlement(bank):
           bank.listed(suit)["owed"]["total"] == "108000.00", bank.listed(suit))
 
 
+def check_damages_among_costs(bank):
+    [suit] = bank.import_cases(case(17, DUE, 其他费用="5000"))
+    month = {"合同编号": "AJ-17", "借款人": BORROWER, "余额基准日": "2026-11-03",
+             "本金余额": "100000", "欠息": "3000"}
+
+    def upload(**cells):
+        sheet = bank.upload([month | cells])
+        sheet.set_kind(sheet.survey["sheets"][0]["name"], "balances")
+        return sheet
+
+    for damages in ("0", "5200"):
+        preview = upload(违约金=damages).preview()
+        check(f"违约金 {damages} asks what the earlier costs were, and says how to answer",
+              "5000.00 元可能含违约金" in str(preview) and "加一列“其他费用”" in str(preview),
+              preview)
+    upload(违约金="0", 其他费用="0").carry_out(bank.reviewer)
+    check("the paid 违约金 is owed no more", bank.listed(suit)["owed"]["total"] == "103000.00",
+          bank.listed(suit))
+
+
 def check_shared_case(bank):
     secured = case(8, DUE, 抵押物=FLAT, 抵押人=BORROWER, 申请执行日="2024-12-30")
     suits = bank.import_cases(secured, secured | {"合同编号": "AJ-8B", "抵押物": "", "抵押人": ""})
@@ -207,6 +278,21 @@ def check_search(bank):
     check("who was entered by mistake finds nothing", not find(bank, SURETYS_NUMBER)["loans"])
 
 
+def check_corrected_borrower(bank):
+    row = case(18, DUE, 借款人="闻书遥")
+    [suit] = bank.import_cases(row)
+    bank.officer.must_send(f"suits/{suit}/events", {
+        "act": "correct", "form": "fact", "source": "合同原件", "party": "闻书遥", "member": "name",
+        "value": "温舒窈"})
+    found = [[one["borrower"] for one in find(bank, name)["loans"]]
+             for name in ("闻书遥", "温舒窈")]
+    check("only the borrower's corrected name finds the case", found == [[], ["温舒窈"]], found)
+    check("the list has it too", bank.listed(suit)["borrower"] == "温舒窈", bank.listed(suit))
+    check("a sheet with either name changes nothing",
+          [previewed(bank, one)["verdict"] for one in (row, row | {"借款人": "温舒窈"})]
+          == ["equal", "equal"])
+
+
 def check_stored_cases(bank):
     """Leaves the index as the upgrade does, with more cases than a few batches hold."""
     bank.import_cases(*(case(n, DUE) for n in range(100, 140)))
@@ -227,8 +313,10 @@ def main():
     set_simulated_date(TODAY)
     with Consortium() as chain:
         bank = LedgerBank(chain)
-        for part in (check_sheet, check_named_priorities, check_page, check_unclear_role,
-                     check_settlement, check_shared_case, check_search, check_stored_cases):
+        for part in (check_sheet, check_later_owners, check_words_for_owners, check_words_in_loans,
+                     check_named_priorities, check_page, check_unclear_role, check_settlement,
+                     check_damages_among_costs, check_shared_case, check_search,
+                     check_corrected_borrower, check_stored_cases):
             part(bank)
     check.finish()
 

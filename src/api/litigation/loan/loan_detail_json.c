@@ -10,6 +10,7 @@
 #include "app/litigation/history/debt/debt_json.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/settings/suit_settings.h"
+#include "app/litigation/suit/ledger_borrower.h"
 #include "app/litigation/suit/loan_parties.h"
 #include "app/loan/loan_claim_calculation.h"
 #include "app/loan/conflicting_borrowers.h"
@@ -93,6 +94,15 @@ static void add_debt_and_stage_to_loan_row(const struct litigation_context *l,
     (void)(add_suit_stage_to_page_json(&loaded, history, today, row) == GZ_OK);
 }
 
+static json_t *borrower_json(const struct litigation_context *l, const struct loan_facts *f)
+{
+    DEFER(loan_obligations_fini) struct loan_obligations parties = {0};
+    const struct voucher_record                         *r = loan_contract_or_ledger(f);
+    if (ledger_borrower_names_loan(f) && loan_parties_read(l->bank, l->db, f, &parties) == GZ_OK)
+        return json_of_bytes(ledger_borrower_name(f, r, &parties));
+    return json_of_bytes(loan_field_value(f, r, "borrower.name"));
+}
+
 json_t *loan_row_json(const struct litigation_context *l, const struct loan_facts *f,
                       bool has_all_records, struct date today)
 {
@@ -115,11 +125,11 @@ json_t *loan_row_json(const struct litigation_context *l, const struct loan_fact
                       : json_pack("{s:s, s:s}", "state",
                                   contract == NULL ? "无合同记录" : "无法计算欠款", "tone", "warn");
     json_object_update_new(
-        row, json_pack("{s:s, s:o, s:o, s:o, s:o*}", "id", f->matter, "borrower",
-                       json_of_bytes(loan_field_value(f, contract, "borrower.name")), "contract_no",
-                       json_of_bytes(loan_field_value(f, numbered, "contract_no")), "sub_branch",
-                       json_of_bytes(loan_lender_or_sub_branch_name(f, "sub_branch")), "left",
-                       is_counted ? json_of_money(m.outstanding_principal) : NULL));
+        row,
+        json_pack("{s:s, s:o, s:o, s:o, s:o*}", "id", f->matter, "borrower", borrower_json(l, f),
+                  "contract_no", json_of_bytes(loan_field_value(f, numbered, "contract_no")),
+                  "sub_branch", json_of_bytes(loan_lender_or_sub_branch_name(f, "sub_branch")),
+                  "left", is_counted ? json_of_money(m.outstanding_principal) : NULL));
     if (has_all_records) add_debt_and_stage_to_loan_row(l, f, today, row);
     return row;
 }

@@ -185,7 +185,7 @@ void balance_row_complete_case(struct imported_case *given, const struct stored_
     const bool owes = imported_case_is_above_zero(given, COL_PRINCIPAL);
     for (size_t cost = COL_FEE; owes && cost <= COL_COSTS; cost++) {
         if (import_sheet_has_column(view.sheet, cost) || imported_case_has(given, cost) ||
-            !imported_case_is_above_zero(last, cost))
+            !imported_case_is_above_zero(last, cost) || (given->wrong & CASE_VALUE(cost)) != 0)
             continue;
         given->values[cost] = last->values[cost];
         imported_entry_notice(item, cost == COL_DAMAGES

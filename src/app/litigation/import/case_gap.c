@@ -91,7 +91,11 @@ void case_gap_take_damages_out_of_costs(struct imported_case *given, const struc
 {
     const struct imported_case *last = &s->in_force;
     const char                 *day = given->values[COL_BALANCE_DAY];
-    if (!imported_case_is_above_zero(given, COL_DAMAGES) || imported_case_has(given, COL_COSTS) ||
+    /* A 违约金 of 0 may have been paid, and would live on in the costs of an open debt. */
+    const bool states_damages = imported_case_is_above_zero(given, COL_DAMAGES) ||
+                                (imported_case_has(given, COL_DAMAGES) &&
+                                 imported_case_is_above_zero(given, COL_PRINCIPAL));
+    if (!states_damages || imported_case_has(given, COL_COSTS) ||
         imported_case_has(last, COL_DAMAGES) || !imported_case_is_above_zero(last, COL_COSTS) ||
         strcmp(day, last->values[COL_BALANCE_DAY]) < 0)
         return;
@@ -99,8 +103,9 @@ void case_gap_take_damages_out_of_costs(struct imported_case *given, const struc
         given->values[COL_COSTS] = "0.00";
     else
         imported_case_fault(given, COL_COSTS,
-                            "未填写：此前导入的其他费用可能含违约金，请填写不含违约金的金额，"
-                            "没有的填 0");
+                            "未填写：此前导入的其他费用 %s 元可能含违约金，系统无法区分。"
+                            "请填写不含违约金的金额，没有的填 0；表中没有的，加一列“其他费用”",
+                            last->values[COL_COSTS]);
 }
 
 /* --- parties ---------------------------------------------------------------------------------- */

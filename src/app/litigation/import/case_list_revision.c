@@ -150,6 +150,16 @@ static bool compare_role(const struct list_comparison *x, const struct imported_
     return adds_role;
 }
 
+/* The bank's books go on calling the borrower as the loan's record does, whatever staff have
+ * corrected in a suit. */
+static bool is_name_of_loans_borrower(const struct stored_case *s, const char *name)
+{
+    const struct loan_facts *f = &s->facts;
+    return strcmp(name, s->history->borrower) == 0 ||
+           bytes_equal_c_string(loan_field_value(f, loan_contract_or_ledger(f), "borrower.name"),
+                                name);
+}
+
 static void compare_party(const struct list_comparison *x, const struct imported_party *given,
                           const struct stored_party *p)
 {
@@ -162,9 +172,7 @@ static void compare_party(const struct list_comparison *x, const struct imported
         /* The address in the contract of his security only fills a gap. */
         if (given->ground > p->party.ground && field > PARTY_NUMBER && in_force.text[0] != 0)
             continue;
-        /* The list calls the borrower as the loan does, whatever staff have corrected in a suit. */
-        if (field == PARTY_NAME && strcmp(given->of[field], x->stored->history->borrower) == 0)
-            continue;
+        if (field == PARTY_NAME && is_name_of_loans_borrower(x->stored, given->of[field])) continue;
         if (!case_list_revision_note_cell(
                 x->revision, x->item, imported_case_party_column(given, field),
                 field == PARTY_NAME ? NULL : name, given->of[field], in_force))
@@ -275,8 +283,8 @@ void case_list_revision_compare_parties(struct imported_case *given, struct case
     check_new_parties(&x, pairs);
     for (size_t i = 0; i < given->parties.n; i++) {
         struct imported_party *p = &given->parties.all[i];
-        const bool is_listed = p->ground == GROUND_BORROWER &&
-                               strcmp(p->of[PARTY_NAME], r->stored->history->borrower) == 0;
+        const bool             is_listed =
+            p->ground == GROUND_BORROWER && is_name_of_loans_borrower(r->stored, p->of[PARTY_NAME]);
         if (pairs[i] != NULL && pairs[i]->ledger_key[0] != 0) p->ledger_key = pairs[i]->ledger_key;
         if (pairs[i] != NULL &&
             (pairs[i]->is_sued || is_listed || why_case_is_closed(x.stored) != NULL))

@@ -59,6 +59,19 @@ static void add_owner(struct security_comparison *x, struct ledger_security *to,
     if (!p->is_withheld) POOL_APPEND(x->c.given->pool, to->owners, &key);
 }
 
+static bool is_key_of(const char *key, const struct imported_party *p)
+{
+    return (p->ledger_key != NULL && strcmp(key, p->ledger_key) == 0) ||
+           strcmp(key, p->of[PARTY_NUMBER]) == 0 || strcmp(key, p->of[PARTY_NAME]) == 0;
+}
+
+static bool has_owner(const struct ledger_security *listed, const struct imported_party *p)
+{
+    POOL_EACH(key, listed->owners)
+        if (is_key_of(*key, p)) return true;
+    return false;
+}
+
 /* --- a thing that the ledger has -------------------------------------------------------------- */
 
 static bool is_to_be_written(const struct security_comparison *x, size_t column, const char *object,
@@ -68,6 +81,53 @@ static bool is_to_be_written(const struct security_comparison *x, size_t column,
         return case_list_revision_note_cell(x->c.revision, x->item, column, object, given,
                                             in_force);
     return import_comparison_of(given, in_force) == VALUE_ADDED;
+}
+
+static bool names_all_owners(const struct security_comparison *x, const struct imported_security *s,
+                             const struct ledger_security *listed)
+{
+    POOL_EACH(key, listed->owners) {
+        bool is_named = false;
+        POOL_EACH(owner, s->owners) is_named |= is_key_of(*key, owner_at(x, *owner));
+        if (!is_named) return false;
+    }
+    return true;
+}
+
+static bool is_described_as_owner(const struct security_comparison *x,
+                                  const struct imported_security *s, const char *name)
+{
+    POOL_EACH(known, x->in_force->securities)
+        if (is_same_thing(s, known->kind, known->object) &&
+            security_wording_has_owner(bytes_str(known->owners), bytes_str(name)))
+            return true;
+    return false;
+}
+
+/* A further name beside the owners is a co-owner's. In their place, it may be that or a correction.
+ */
+static void add_further_owners(struct security_comparison *x, const struct imported_security *s,
+                               struct ledger_security *listed, enum import_setter setter)
+{
+    const bool is_unclear =
+        x->c.revision->stored != NULL && setter == SET_BY_IMPORT && !names_all_owners(x, s, listed);
+    POOL_EACH(owner, s->owners) {
+        const struct imported_party *p = owner_at(x, *owner);
+        const char                  *name = p->of[PARTY_NAME];
+        if (p->is_withheld || has_owner(listed, p) || is_described_as_owner(x, s, name)) continue;
+        if (is_unclear) {
+            case_list_revision_note(
+                x->item, s->column + 1, s->object,
+                (struct import_change){.before = "",
+                                       name,
+                                       "与此前导入的所有人不同：共有的，请写出全部所有人；"
+                                       "原先写错的，请在该案的“当事人和担保”中更正"});
+        } else if (is_to_be_written(x, s->column + 1, s->object, name,
+                                    (struct import_value){"", setter})) {
+            add_owner(x, listed, *owner);
+            x->is_changed = true;
+        }
+    }
 }
 
 static void correct_listed(struct security_comparison *x, const struct imported_security *s,
@@ -83,13 +143,7 @@ static void correct_listed(struct security_comparison *x, const struct imported_
         listed->terms[term] = s->terms[term];
         x->is_changed = true;
     }
-    if (listed->owners.n > 0 || setter == SET_BY_STAFF) return;
-    POOL_EACH(owner, s->owners)
-        if (!owner_at(x, *owner)->is_withheld &&
-            is_to_be_written(x, s->column + 1, s->object, owner_at(x, *owner)->of[PARTY_NAME],
-                             (struct import_value){"", setter}))
-            add_owner(x, listed, *owner);
-    x->is_changed |= listed->owners.n > 0;
+    add_further_owners(x, s, listed, setter);
 }
 
 /* --- a new thing ------------------------------------------------------------------------------ */
@@ -151,6 +205,50 @@ static void add_thing(struct security_comparison *x, const struct imported_secur
         imported_entry_notice(x->item, "担保物的所有人不详：请补填抵押人或出质人。");
 }
 
+/* --- a new provider whose thing is not written ------------------------------------------------ */
+
+static bool has_only_unwritten_things(const struct security_comparison *x, size_t party)
+{
+    POOL_EACH(listed, x->listed)
+        if (has_owner(listed, owner_at(x, party))) return false;
+    POOL_EACH(s, x->c.given->securities)
+        POOL_EACH(owner, s->owners)
+            if (*owner == party) return true;
+    return false;
+}
+
+/* Returns false if the revision does not add him to the ledger. */
+static bool take_out_new_party(struct case_revision *r, const char *name)
+{
+    size_t changes_n = 0, defendants_n = 0;
+    POOL_EACH(change, r->party_changes)
+        if (change->stored != NULL || strcmp(change->party.of[PARTY_NAME], name) != 0)
+            r->party_changes.all[changes_n++] = *change;
+    if (changes_n == r->party_changes.n) return false;
+    POOL_EACH(p, r->revised.parties)
+        if (strcmp(p->of[PARTY_NAME], name) != 0) r->revised.parties.all[defendants_n++] = *p;
+    r->party_changes.n = changes_n;
+    r->revised.parties.n = defendants_n;
+    return true;
+}
+
+/* The application would make him liable with a thing that it cannot name. */
+static void withhold_providers_without_thing(const struct security_comparison *x)
+{
+    for (size_t i = 0; i < x->c.given->parties.n; i++) {
+        const struct imported_party *p = owner_at(x, i);
+        const char                  *name = p->of[PARTY_NAME];
+        if (p->ground != GROUND_PROVIDER || !has_only_unwritten_things(x, i) ||
+            !take_out_new_party(x->c.revision, name))
+            continue;
+        const char *label = imported_case_label(imported_case_party_column(p, PARTY_NAME));
+        POOL_EACH(change, x->item->changes)
+            if (strcmp(change->label, label) == 0 && strcmp(change->after, name) == 0)
+                change->conflict = "系统中该担保物的所有人没有此人，不列为被告："
+                                   "确是所有人的，请在该案的“当事人和担保”中添加";
+    }
+}
+
 /* --- the row ---------------------------------------------------------------------------------- */
 
 static void warn_of_omitted_things(const struct security_comparison *x)
@@ -195,9 +293,7 @@ enum gz_err case_security_revision_compare(const struct litigation_context *l,
     DEFER(loan_obligations_fini) struct loan_obligations o = {0};
     struct security_comparison                           x = {c, item, .in_force = &o};
     POOL_EACH(place, item->rows) keep_cells_without_thing(c, *place, item);
-    warn_of_new_providers(c, item);
-    if (c.given->securities.n == 0) return GZ_OK;
-    if (c.loan->history != NULL) {
+    if (c.given->securities.n > 0 && c.loan->history != NULL) {
         TRY(liable_parties_read(l, &c.loan->facts, NULL, &o));
         x.listed = ledger_securities_read(&c.loan->facts, c.given->pool);
         x.stored_n = x.listed.n;
@@ -207,6 +303,8 @@ enum gz_err case_security_revision_compare(const struct litigation_context *l,
         if (listed != NULL) correct_listed(&x, s, listed);
         else if (find_described(&x, s) == NULL) add_thing(&x, s);
     }
+    withhold_providers_without_thing(&x);
+    warn_of_new_providers(c, item);
     warn_of_omitted_things(&x);
     if (x.is_changed) c.revision->securities = ledger_securities_encode(x.listed, c.given->pool);
     return pool_check_for_failed_allocation(c.given->pool);

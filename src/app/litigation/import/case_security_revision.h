@@ -1,6 +1,5 @@
-/* The part of a revision (case_revision.h) that compares the securities. A row adds things, fills
- * in their owners and corrects their terms. It takes none away, since a sheet may list only some.
- */
+/* The part of a revision (case_revision.h) that compares the securities. A row adds things and
+ * owners, and corrects terms. It takes nothing away, since a sheet may list only some. */
 #pragma once
 #include "app/litigation/import/case_revision.h"
 #include "app/litigation/import/imported_memos.h"

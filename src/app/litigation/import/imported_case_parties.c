@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "app/litigation/import/owner_word.h"
+
 #define FAULT(...) imported_case_fault(c, __VA_ARGS__)
 
 enum { NO_PARTY = SIZE_MAX };
@@ -155,6 +157,20 @@ static void merge_security(struct imported_case *c, const struct imported_securi
     }
 }
 
+/* 本人 is the only borrower, unless the row is about a party of its own. */
+static void name_owner(struct imported_case *c, struct imported_party *p)
+{
+    const char *word = p->of[PARTY_NAME], *borrower = NULL;
+    size_t      borrowers_n = 0;
+    if (!owner_word_is_no_name(word)) return;
+    POOL_EACH(other, c->parties)
+        if (other->ground == GROUND_BORROWER && borrowers_n++ == 0)
+            borrower = other->of[PARTY_NAME];
+    if (owner_word_means_borrower(word) && borrowers_n == 1 && p->row->cells[COL_PARTY].n == 0)
+        p->of[PARTY_NAME] = borrower;
+    else FAULT(imported_case_party_cell(p, PARTY_NAME), "无法确定“%s”是谁：请写出全名", word);
+}
+
 /* `provider` is the row's own party, who owns its things unless it names others. */
 static void decode_securities(struct imported_case *c, const struct import_row *row, size_t things,
                               size_t provider)
@@ -165,6 +181,7 @@ static void decode_securities(struct imported_case *c, const struct import_row *
     const size_t             names = check_lengths(c, &p);
     for (p.place = 1; p.place <= row->cells[names].n; p.place++) {
         read_fields(&p, p.place - 1);
+        name_owner(c, &p);
         const size_t owner = merge_party(c, &p);
         POOL_APPEND(c->pool, s.owners, &owner);
     }

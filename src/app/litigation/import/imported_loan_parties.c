@@ -5,6 +5,7 @@
 #include "app/litigation/import/import_sheet.h"
 #include "app/litigation/import/imported_loan.h"
 #include "app/litigation/import/loan_column.h"
+#include "app/litigation/import/owner_word.h"
 #include "app/litigation/import/sheet_answer.h"
 #include "base/ascii.h"
 #include "base/identity_document.h"
@@ -154,6 +155,7 @@ static struct row_person read_person(const struct imported_loan *loan, struct im
                            .thing = "",
                            .document = "",
                            .index = i};
+    if (list->things != 0 && owner_word_means_borrower(p.name)) p.name = TEXT(LOANS_BORROWER);
     if (p.number[0] == 0 && list->things != 0) p.number = number_of_namesake(loan, p.name);
     const struct bytes number = bytes_str(p.number);
     if (number.n > 0 && check_digit_passes(identity_document_check(DOCUMENTS, number, loan->today)))
@@ -163,7 +165,7 @@ static struct row_person read_person(const struct imported_loan *loan, struct im
         FAULT(numbers, "第 %zu 项不是有效的证件号码或统一社会信用代码：请核对", i + 1);
     if (p.document[0] != 0 && sounds_like_firm(p.name))
         FAULT(numbers, "第 %zu 项是单位：请填写统一社会信用代码，不填负责人的身份证号码", i + 1);
-    if (!is_one_name(&p))
+    if (!is_one_name(&p) || (list->things != 0 && owner_word_is_no_name(p.name)))
         FAULT(list->names, "无法确定有哪几人：请写出每人的全名，用顿号隔开，不加说明");
     if (p.is_firm) p.document = "营业执照";
     if (list->role == NULL && number.n == 0) p.is_firm = sounds_like_firm(p.name);

@@ -18,6 +18,7 @@ app_sources += files(
   'suit_to_record_field_map.c',
   'suit_parties_from_records.c',
   'find_loans.c',
+  'ledger_borrower.c',
   'ledger_securities.c',
   'sought_values.c',
   'loan_obligations.c',

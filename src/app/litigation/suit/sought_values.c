@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/suit/compose_suit.h"
+#include "app/litigation/suit/ledger_borrower.h"
 #include "app/litigation/suit/loan_parties.h"
 #include "host/json_path.h"
 #include "host/json_type_conversions.h"
@@ -156,15 +157,19 @@ static enum gz_err read_parties(const struct bank *bank, struct db *db, const st
 enum gz_err sought_values_read(const struct bank *bank, struct db *db, const struct loan_facts *f,
                                struct sought_values *out)
 {
-    enum { LEDGER_FIELDS = 2 };
+    const struct sought_field *borrower = &of_contract[0], *contract_no = &of_contract[1];
     TRY(read_parties(bank, db, f, &out->parties));
     for (size_t i = 0; i < COUNT_OF(of_contract); i++)
         add_field_of_records(f, "loan.contract", &of_contract[i], out);
     add_parties(f, out);
     add_field_of_records(f, "loan.drawdown", &of_note, out);
-    /* The lists go on calling a case by its ledger's borrower. */
-    for (size_t i = 0; i < LEDGER_FIELDS; i++)
-        add_field_of_records(f, LEDGER_KIND, &of_contract[i], out);
+    LOAN_RECORD_EACH(r, f)
+        if (record_is_current_and_of_kind(f, r, LEDGER_KIND))
+            add_value(
+                borrower,
+                (struct sought_value){ledger_borrower_name(f, r, &out->parties), .record = r->id},
+                out);
+    add_field_of_records(f, LEDGER_KIND, contract_no, out);
     return pool_check_for_failed_allocation(&out->parties.pool);
 }
 

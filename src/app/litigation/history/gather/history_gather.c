@@ -9,6 +9,7 @@
 #include "app/litigation/history/gather/record_events.h"
 #include "app/litigation/history/gather/suit_details.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
+#include "app/litigation/suit/ledger_borrower.h"
 
 /* Returns the field's value from the contract's record, or else from the first record that has
  * it. */
@@ -20,13 +21,21 @@ static struct bytes find_field_in_loan_records(const struct loan_facts *f, const
     return text;
 }
 
+static struct bytes borrower_of(const struct loan_sources *s)
+{
+    const struct loan_facts *f = s->facts;
+    return ledger_borrower_names_loan(f)
+               ? ledger_borrower_name(f, loan_contract_or_ledger(f), &s->obligations)
+               : find_field_in_loan_records(f, "borrower.name");
+}
+
 enum gz_err history_gather(const struct loan_sources *s, struct loan_history *h,
                            struct reported_appeals *appeals)
 {
     const struct loan_facts *f = s->facts;
     h->id = pool_copy_string(&h->pool, bytes_str(f->matter));
     h->contract_no = pool_copy_string(&h->pool, find_field_in_loan_records(f, "contract_no"));
-    h->borrower = pool_copy_string(&h->pool, find_field_in_loan_records(f, "borrower.name"));
+    h->borrower = pool_copy_string(&h->pool, borrower_of(s));
     h->day = s->input->day;
     h->open_day = s->open_day;
 
