@@ -3,11 +3,14 @@
 #include <string.h>
 
 #include "app/litigation/history/course/confirmed_balance.h"
+#include "app/litigation/history/debt/stopped_debt.h"
 #include "app/litigation/history/debt/unpaid_bases.h"
 #include "app/litigation/history/state/case_property.h"
 #include "app/litigation/history/state/loan_party_lookup.h"
 #include "app/litigation/judged/open_priorities.h"
 #include "base/wiped_buf.h"
+#include "litigation/judged/continued_claim.h"
+#include "litigation/judged/debt_calculation_steps.h"
 #include "litigation/security_wording.h"
 
 struct finder {
@@ -345,27 +348,41 @@ static void add_run(const struct finder *x, struct outstanding_run run)
 }
 
 /* A balance's own base is repaid first. */
-static enum gz_err add_runs_of_balance(const struct finder *x, const struct confirmed_balance *b)
+static int64_t unpaid_base_of_balance(const struct finder *x, const struct debt_restart *r,
+                                      enum interest_base_kind kind)
+{
+    const bool has_own = kind == ACCRUES_ON_PRINCIPAL && r->base > 0;
+    return unpaid_of(x->debt, kind) - (has_own ? r->balances[OWED_PRINCIPAL] - r->base : 0);
+}
+
+static enum gz_err add_runs_at_named_rate(const struct finder *x, const struct confirmed_balance *b)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     const struct debt_restart       *r = &b->restart;
-    const struct interest_periods    periods = x->debt->operative_part->periods;
-    const int64_t without_interest = r->base > 0 ? r->balances[OWED_PRINCIPAL] - r->base : 0;
-    const char   *rates[] = {[ACCRUES_ON_PRINCIPAL] = "", [ACCRUES_ON_INTEREST] = ""};
-    if (r->interest == RESTART_AT_NAMED_RATE) {
-        if (r->compound_rate.fixed_rate != 0 || r->compound_rate.term != LPR_NONE)
-            TRY(buf_add_all(&text, r->compound_rate.assumed_period, b->compound_text));
-        rates[ACCRUES_ON_PRINCIPAL] = b->rate_text;
-        rates[ACCRUES_ON_INTEREST] = pool_copy_string(x->pool, buf_bytes(&text));
-    }
-    for (enum interest_base_kind kind = 0; kind < COUNT_OF(rates); kind++) {
-        const int64_t base =
-            unpaid_of(x->debt, kind) - (kind == ACCRUES_ON_PRINCIPAL ? without_interest : 0);
-        if (r->interest == RESTART_AS_JUDGED && interest_periods_accrue_on(periods, kind))
-            rates[kind] = "文书确定的利率";
+    if (r->compound_rate.fixed_rate != 0 || r->compound_rate.term != LPR_NONE)
+        TRY(buf_add_all(&text, r->compound_rate.assumed_period, b->compound_text));
+    const char *rates[] = {[ACCRUES_ON_PRINCIPAL] = b->rate_text,
+                           [ACCRUES_ON_INTEREST] = pool_copy_string(x->pool, buf_bytes(&text))};
+    for (enum interest_base_kind kind = 0; kind < COUNT_OF(rates); kind++)
         if (rates[kind][0] != 0)
-            add_run(x, (struct outstanding_run){kind, base, .rate_text = rates[kind]});
-    }
+            add_run(x, (struct outstanding_run){kind, unpaid_base_of_balance(x, r, kind),
+                                                .rate_text = rates[kind]});
+    return GZ_OK;
+}
+
+/* A balance that names only its base keeps the contract's rate of its day. The calculator then has
+ * one row on the principal, and a second on the interest if that compounds. */
+static enum gz_err add_runs_at_contracts_rate(const struct finder *x, const struct debt_restart *r)
+{
+    DEFER(debt_steps_fini) struct debt_calculation_steps steps = {0};
+    const struct suit_in_history                        *suit = x->debt->suit;
+    const int64_t rate = continued_claim_penalty_rates(suit->judged.terms.contract, r->day).lowest;
+    TRY(stopped_debt_list_steps(x->history, suit->reference, x->debt->day, &steps));
+    for (enum interest_base_kind kind = 0; kind <= ACCRUES_ON_INTEREST; kind++)
+        if (kind < steps.unpaid_bases.n)
+            add_run(x,
+                    (struct outstanding_run){kind, unpaid_base_of_balance(x, r, kind),
+                                             .rate_text = "文书确定的利率", .filled_rate = rate});
     return GZ_OK;
 }
 
@@ -375,8 +392,11 @@ static enum gz_err find_ordinary_interest(const struct finder *x)
     const struct confirmed_balance     *b = d->suit->judged.balance;
     const struct continued_claim       *contract = d->suit->judged.terms.contract;
     struct unpaid_bases                 bases;
-    if (b != NULL && (b->restart.interest != RESTART_AS_JUDGED || b->restart.base > 0))
-        return add_runs_of_balance(x, b);
+    if (b != NULL && b->restart.interest == RESTART_WITHOUT_INTEREST) return GZ_OK;
+    if (b != NULL && b->restart.interest == RESTART_AT_NAMED_RATE)
+        return add_runs_at_named_rate(x, b);
+    if (b != NULL && b->restart.base > 0 && contract != NULL)
+        return add_runs_at_contracts_rate(x, &b->restart);
     if (contract != NULL && !contract->is_rate_fixed) {
         POOL_EACH(period, d->operative_part->periods)
             if (unpaid_of(d, period->base_kind) > 0) x->left->contract = contract;

@@ -1,6 +1,6 @@
 #include "app/litigation/judged/refused_money.h"
 
-#include "app/litigation/history/debt/money_received_for_suit.h"
+#include "app/litigation/history/settle/deducted_parts.h"
 #include "app/litigation/history/settle/payment_places.h"
 #include "litigation/judged/continued_claim.h"
 
@@ -13,15 +13,13 @@ static bool counts_booking(struct placements claim, struct booking b)
     return false;
 }
 
-static struct dated_sums list_payments_of_amendment(const struct booked_payments *books,
-                                                    struct memory_pool           *pool)
+static struct bookings list_bookings_of_amendment(const struct booked_payments *books,
+                                                  struct memory_pool           *pool)
 {
-    struct dated_sums list = {0};
-    POOL_EACH(p, books->of_amendment) {
-        const struct dated_sum paid = {p->booking.day, p->booking.fen};
+    struct bookings list = {0};
+    POOL_EACH(p, books->of_amendment)
         if (p->answer == ANSWER_DEDUCTED && !counts_booking(books->of_complaint, p->booking))
-            POOL_APPEND(pool, list, &paid);
-    }
+            POOL_APPEND(pool, list, &p->booking);
     return list;
 }
 
@@ -39,34 +37,48 @@ static struct deducted_lines list_lines(const struct judgment_debt_summary *d,
     return bookings_place(&start, places->books.all, pool).lines;
 }
 
-static bool has_payment(struct dated_sums list, int32_t day, int64_t amount)
+static bool has_payment(struct bookings list, int32_t day, int64_t amount)
 {
-    POOL_EACH(paid, list)
-        if (paid->day == day && paid->amount == amount) return true;
+    POOL_EACH(b, list)
+        if (b->day == day && b->fen == amount) return true;
     return false;
 }
 
-/* Lists what the paper deducts beyond the `claimed` payments, as far as the books have it. */
-static struct dated_sums list_booked_deductions(struct deducted_lines lines,
-                                                struct dated_sums claimed, struct memory_pool *pool)
+/* Lists what the paper deducts beyond the `claimed` bookings, as far as the books have it. A line
+ * may be a whole payment, of which the claim has counted all parts or only some. */
+static struct targeted_payments list_booked_deductions(const struct suit_in_history *suit,
+                                                       struct deducted_lines         lines,
+                                                       struct bookings               claimed,
+                                                       struct memory_pool           *pool)
 {
-    struct dated_sums list = {0};
-    POOL_EACH(line, lines) {
-        const struct dated_sum booked = {line->day, line->fen - line->open};
-        if (line->source == LINE_OF_PAPER && booked.amount > 0 &&
+    const struct bookings  wholes = bookings_join(claimed, pool);
+    struct dated_sums      booked = {0}, sums = {0};
+    struct payment_targets targets = {0};
+    POOL_EACH(line, lines)
+        if (line->source == LINE_OF_PAPER && line->fen > line->open &&
+            !has_payment(wholes, line->day, line->fen) &&
             !has_payment(claimed, line->day, line->fen))
-            POOL_APPEND(pool, list, &booked);
+            POOL_APPEND(pool, booked, (&(struct dated_sum){line->day, line->fen - line->open}));
+    const struct targeted_payments parts =
+        deducted_parts_list(booked, suit->received_payments, pool);
+    POOL_EACH(part, parts.sums) {
+        if (has_payment(claimed, part->day, part->amount)) continue;
+        POOL_APPEND(pool, sums, part);
+        POOL_APPEND(pool, targets, &parts.targets[part - parts.sums.all]);
     }
-    return list;
+    return pool->has_failed ? (struct targeted_payments){0}
+                            : (struct targeted_payments){sums, targets.all};
 }
 
-static const struct payment_target *find_target(const struct suit_in_history *suit,
-                                                struct dated_sum              paid)
+static void add_claimed_payments(const struct suit_in_history *suit, struct bookings claimed,
+                                 struct sued_notes *notes, struct memory_pool *pool)
 {
-    POOL_EACH(m, suit->received_payments)
-        if (received_payment_day_after(m, 0) == paid.day && m->amount == paid.amount)
-            return &m->target;
-    return NULL;
+    struct dated_sums lines = {0};
+    POOL_EACH(b, claimed) POOL_APPEND(pool, lines, (&(struct dated_sum){b->day, b->fen}));
+    const struct targeted_payments parts =
+        deducted_parts_list(lines, suit->received_payments, pool);
+    for (size_t i = 0; i < parts.sums.n; i++)
+        sued_notes_add_payment(notes, parts.sums.all[i], &parts.targets[i], pool);
 }
 
 /* --- the claim on a later day ----------------------------------------------------------------- */
@@ -82,18 +94,18 @@ struct running_claim {
 /* A payment after `day` has saved no interest yet, nor has one that went to the costs. Both count
  * at their face. Only what the calculation changes by is added to the pleaded sums, because an
  * amendment may have changed those in other ways too. */
-static void run_by_contract(struct running_claim *c, struct dated_sums deducted, int64_t paid_costs,
-                            int32_t day)
+static void run_by_contract(struct running_claim *c, struct targeted_payments deducted,
+                            int64_t paid_costs, int32_t day)
 {
     const struct awarded_sums before = continued_claim_sums_on(c->notes, c->pleaded.day, c->pool);
-    POOL_EACH(paid, deducted) {
+    POOL_EACH(paid, deducted.sums) {
         int64_t at_face = paid->amount;
         if (paid->day <= day && paid_costs < at_face) at_face = paid_costs > 0 ? paid_costs : 0;
         paid_costs -= at_face;
         c->total -= at_face;
         if (at_face < paid->amount)
             sued_notes_add_payment(&c->notes, (struct dated_sum){paid->day, paid->amount - at_face},
-                                   find_target(c->debt->suit, *paid), c->pool);
+                                   &deducted.targets[paid - deducted.sums.all], c->pool);
     }
     const struct awarded_sums after = continued_claim_sums_on(c->notes, day, c->pool);
     c->total += awarded_sums_total(after) - awarded_sums_total(before);
@@ -151,20 +163,18 @@ struct refused_money refused_money_find(const struct judgment_debt_summary *d,
     c.pleaded.sums.costs = pleaded.newest.sums.costs;
     c.total = awarded_sums_total(c.pleaded.sums);
     c.compounding = d->claim.sums.interest;
-    const struct dated_sums claimed =
-        is_amended ? list_payments_of_amendment(&d->suit->built->places->books, pool)
-                   : (struct dated_sums){0};
-    const struct dated_sums deducted =
-        list_booked_deductions(list_lines(d, p, pool), claimed, pool);
+    const struct bookings claimed =
+        is_amended ? list_bookings_of_amendment(&d->suit->built->places->books, pool)
+                   : (struct bookings){0};
+    const struct targeted_payments deducted =
+        list_booked_deductions(d->suit, list_lines(d, p, pool), claimed, pool);
     const int32_t day = judged.day > c.pleaded.day ? judged.day : c.pleaded.day;
-    POOL_EACH(paid, claimed)
-        if (c.notes.n > 0)
-            sued_notes_add_payment(&c.notes, *paid, find_target(d->suit, *paid), pool);
-    if (c.notes.n == 0) run_by_rate(&c, deducted, day);
-    else if (deducted.n > 0 || day > c.pleaded.day)
+    if (c.notes.n > 0) add_claimed_payments(d->suit, claimed, &c.notes, pool);
+    if (c.notes.n == 0) run_by_rate(&c, deducted.sums, day);
+    else if (deducted.sums.n > 0 || day > c.pleaded.day)
         run_by_contract(&c, deducted, c.pleaded.sums.costs - p->sums.costs, day);
 
-    out.has_deductions = deducted.n > 0;
+    out.has_deductions = deducted.sums.n > 0;
     out.claim.notes = c.notes;
     out.claim.sums.interest = c.compounding > 0 ? c.compounding : 0;
     if (out.claim.penalty_from <= judged.day + 1) out.claim.penalty_from = 0;

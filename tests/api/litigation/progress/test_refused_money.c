@@ -109,9 +109,73 @@ static void a_lower_principal_of_a_running_loan_needs_the_rest(void **state)
     award(&d, ",'principal':'90000','not_due':''", "");
 }
 
+#define COURTS_LINE ",'runs':'按合同约定','deduction':'singly','unlisted':'2025-03-21 10000'"
+
+/* The court deducts 10,000.00 of 21 March, which the books have as 6,000.00 and 4,000.00. The notes
+ * then have 34,474.00 and 57,185.00. */
+static struct judged_desk open_with_line_in_parts(void **state, const char *sums)
+{
+    DEFER(json_unref) json_t *suit = json_of_quoted(CLAIM(MATURED));
+    fixture_set_day(&((struct installed_bank *)*state)->f, day_of_text("2025-01-01"));
+    struct judged_desk d = {.sued = draft_suit_saying(state, SUIT),
+                            .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
+                            .today = "2025-01-01",
+                            .settings = json_object()};
+    record_on(d.sued.loan, "2024-03-01", "loan.drawdown",
+              "'note_no':'JJ-2','amount':'60000.00','payee.account':'6200000000000000001',"
+              "'rate':'6','term.end':'2025-01-01'");
+    add_filing(&d.sued, "S", "{'subject':['JJ-1','JJ-2']," BOTH "}", SERVED);
+    await_trusted_clock(&d);
+    replace_draft(&d, suit);
+    award(&d, sums, "");
+    pay(&d, "2025-03-21", "6000.00", ",'transaction_no':'T1'");
+    record_on(d.sued.loan, "2025-03-21", "loan.repayment",
+              "'note_no':'JJ-2','principal':'4000.00','interest':'0.00','penalty':'0.00',"
+              "'transaction_no':'T1'");
+    return d;
+}
+
+static void the_parts_of_a_courts_line_stay_on_their_notes(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_with_line_in_parts(
+        state, ",'principal':'91659','counted_until':'2025-03-31','penalty':'114.14'" COURTS_LINE);
+    read_debt(&d);
+    assert_int_equal(d.debt.refused, 10000);
+}
+
+static void a_payment_that_an_amendment_counts_in_parts_is_deducted_once(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_with_line_in_parts(
+        state, ",'principal':'83659','counted_until':'2025-04-10','penalty':'408.81'" COURTS_LINE);
+    amend_claim(&d, "'principal':'91659.00','penalty_interest':'408.81'");
+    read_debt(&d);
+    assert_int_equal(d.debt.refused, 800000);
+}
+
+static void a_balances_base_bears_the_contracts_rate_in_figures(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_claiming(
+        state,
+        "{'claim':{'cutoff':'2025-03-01','notes':[" NOTE(
+            "60000", "3.6",
+            MATURED) "]},"
+                     "'notes':[{'no':'JJ-1'}],'result':{'principal':'60000.00','penalty':'531.00',"
+                     "'total':'60531.00','notes':[{'penalty_rate':'5.4'}]}}");
+    award(&d, ",'runs':'按合同约定'", "");
+    confirm_balance(&d, "2025-07-01", ",'principal':'60000','base':'40000'");
+    read_debt(&d);
+    assert_non_null(d.debt.suit->judged.terms.contract);
+    assert_int_equal(d.debt.owed.daily_increase, 600);
+    assert_non_null(strstr(json_string_value(json_array_get(d.debt.orders, 1)),
+                           "40,000.00元为基数，按文书确定的利率（年利率5.4%）计算"));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(a_balances_base_bears_the_contracts_rate_in_figures),
+        INSTALLED_TEST(the_parts_of_a_courts_line_stay_on_their_notes),
+        INSTALLED_TEST(a_payment_that_an_amendment_counts_in_parts_is_deducted_once),
         INSTALLED_TEST(a_claim_that_is_granted_less_a_payment_is_granted_in_full),
         INSTALLED_TEST(a_payment_after_the_day_of_the_sums_counts_at_its_face),
         INSTALLED_TEST(a_deducted_payment_that_the_books_lack_is_refused),

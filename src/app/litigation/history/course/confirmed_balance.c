@@ -177,12 +177,15 @@ enum gz_err confirmed_balance_describe_interest(const struct confirmed_balance *
     const struct debt_restart *r = &b->restart;
     if (r->interest == RESTART_WITHOUT_INTEREST) return buf_add_str(out, "不再计算");
     if (b->lacks_rate) return buf_add_str(out, "暂未核算");
+    /* Such a balance raises no base that the paper names. */
+    const bool is_as_judged = r->interest == RESTART_AS_JUDGED;
+    if (is_as_judged) TRY(buf_add_str(out, "按文书确定的利率和期间计算"));
     if (r->base > 0) {
-        TRY(buf_add_str(out, "以本金中"));
+        TRY(buf_add_str(out, is_as_judged ? "，基数不超过本金中" : "以本金中"));
         TRY(money_add_grouped(money_of_fen(r->base), out));
-        TRY(buf_add_str(out, "元的未还部分为基数，"));
+        TRY(buf_add_str(out, is_as_judged ? "元的未还部分" : "元的未还部分为基数，"));
     }
-    if (r->interest == RESTART_AS_JUDGED) return buf_add_str(out, "按文书确定的利率和期间计算");
+    if (is_as_judged) return GZ_OK;
     TRY(buf_add_all(out, r->base > 0 ? "按" : "以未还本金为基数，按", b->rate_text));
     if (is_compound_rate(b->compound_text) && r->balances[OWED_INTEREST] > 0)
         TRY(buf_add_all(out, "，并以欠付的期内利息为基数，按", r->compound_rate.assumed_period,

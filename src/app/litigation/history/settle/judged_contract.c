@@ -3,9 +3,7 @@
 #include <stdlib.h>
 
 #include "app/litigation/history/course/suit_decision.h"
-#include "app/litigation/history/debt/money_received_for_suit.h"
-#include "app/litigation/history/debt/whole_payments.h"
-#include "app/litigation/history/settle/payment_places.h"
+#include "app/litigation/history/settle/deducted_parts.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_calculation_input.h"
 #include "app/operative_part_json.h"
@@ -47,44 +45,18 @@ static struct sued_notes with_later_terms(const struct contract_sources *s, stru
     return notes;
 }
 
-/* A court's line is a whole payment, which the books may have note by note. */
-static struct received_payment_list find_parts_of_line(const struct suit_in_history *suit,
-                                                       const struct deducted_line   *line,
-                                                       struct memory_pool           *pool)
-{
-    struct received_payment_list of_day = {0}, parts = {0};
-    POOL_EACH(m, suit->received_payments)
-        if (m->place == PAYMENT_IN_PAPER && received_payment_day_after(m, 0) == line->day)
-            POOL_APPEND(pool, of_day, m);
-    const struct received_payment_list payments = whole_payments_join(of_day, pool);
-    POOL_EACH(whole, payments) {
-        if (whole->amount != line->fen || parts.n > 0) continue;
-        POOL_EACH(m, of_day)
-            if (whole_payment_has_both(whole, m)) POOL_APPEND(pool, parts, m);
-    }
-    return parts;
-}
-
 /* Lists the payments that the part's sums allow for, and that the complaint lacks. */
 static struct targeted_payments list_deducted_payments(const struct suit_in_history *suit,
                                                        struct memory_pool           *pool)
 {
-    struct dated_sums      sums = {0};
-    struct payment_targets targets = {0};
-    POOL_EACH(line, suit->built->places->beyond_complaint) {
-        const struct dated_sum             paid = {line->day, line->fen};
-        const struct received_payment     *m = payment_places_booking_of_line(suit, line);
-        const struct received_payment_list parts =
-            m == NULL ? find_parts_of_line(suit, line, pool) : (struct received_payment_list){0};
-        POOL_EACH(part, parts) {
-            POOL_APPEND(pool, sums, (&(struct dated_sum){line->day, part->amount}));
-            POOL_APPEND(pool, targets, &part->target);
-        }
-        if (parts.n > 0) continue;
-        POOL_APPEND(pool, sums, &paid);
-        POOL_APPEND(pool, targets, m != NULL ? &m->target : &(struct payment_target){0});
-    }
-    return (struct targeted_payments){sums, targets.all};
+    struct dated_sums            lines = {0};
+    struct received_payment_list in_sums = {0};
+    POOL_EACH(line, suit->built->places->beyond_complaint)
+        POOL_APPEND(pool, lines, (&(struct dated_sum){line->day, line->fen}));
+    POOL_EACH(m, suit->received_payments)
+        if (m->place == PAYMENT_IN_PAPER || m->place == PAYMENT_IN_CLAIM)
+            POOL_APPEND(pool, in_sums, m);
+    return deducted_parts_list(lines, in_sums, pool);
 }
 
 /* --- an award of the books -------------------------------------------------------------------- */

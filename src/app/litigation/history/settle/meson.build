@@ -1,6 +1,7 @@
 app_sources += files(
   'agreed_repayment_plan.c',
   'booked_payments.c',
+  'deducted_parts.c',
   'history_settle.c',
   'judged_contract.c',
   'judgment_remainder.c',

@@ -461,16 +461,6 @@ static int32_t find_last_day_before_suit(const struct loan_history    *h,
     return last;
 }
 
-const struct received_payment *payment_places_booking_of_line(const struct suit_in_history *suit,
-                                                              const struct deducted_line   *line)
-{
-    POOL_EACH(m, suit->received_payments)
-        if ((m->place == PAYMENT_IN_PAPER || m->place == PAYMENT_IN_CLAIM) &&
-            received_payment_day_after(m, 0) == line->day && m->amount == line->fen)
-            return m;
-    return NULL;
-}
-
 int32_t payment_places_last_day(const struct suit_in_history *suit)
 {
     const int32_t of_sums = suit->judged.terms.deducted_until;

@@ -16,12 +16,9 @@ struct placed_start payment_places_try_part(const struct suit_in_history *suit,
                                             const struct debt_start *said,
                                             struct memory_pool      *pool);
 
-/* Returns the received payment that has the line's day and amount and is in the sums, or NULL. */
-const struct received_payment *payment_places_booking_of_line(const struct suit_in_history *suit,
-                                                              const struct deducted_line   *line);
 /* Returns the last day up to which the paper's sums have every payment. Waivers, the books'
  * balances and a remainder go by it. */
-int32_t                        payment_places_last_day(const struct suit_in_history *suit);
+int32_t         payment_places_last_day(const struct suit_in_history *suit);
 /* Returns the bookings that wait for an answer. */
 struct bookings payment_places_asked(const struct placed_start *placed, struct memory_pool *pool);
 /* Returns a name that changes with the asked bookings and the open lines. */
