@@ -555,9 +555,43 @@ static void a_statement_and_its_sheet_show_a_payment_once(void **state)
                 "2025年5月20日收到900.00元。");
 }
 
+static void a_doubt_hides_only_its_share_of_a_payment_from_the_court(void **state)
+{
+    struct sued *x = sued_open(state);
+    apply_under_earlier_release(x, "106,117.50元");
+    enter_judged(x, enter_received_enforcement_money,
+                 "{'on':'2025-05-10','amount':'5000','way':'法院执行款'}");
+    repay_note(x, "2025-05-20", "50000.00", "0.00");
+    assert_string_equal(task_says(x, CHECK_COURT_UNTOLD), "还款 45,000.00 元尚未告知法院。");
+    compose_motion(x, MOTION_STATEMENT, "{}");
+    assert_says(text_at(x, LETTER), "2025年5月20日收到45,000.00元");
+    assert_null(strstr(text_at(x, LETTER), "责任范围以内"));
+}
+
+static void a_statement_keeps_to_the_limit_of_its_only_respondent(void **state)
+{
+    struct sued *x = sued_open(state);
+    judge_case(x);
+    x->today = "2025-06-06";
+    enter_judged(x, enter_judgment,
+                 "{" SUMS "'runs':'按合同约定','days':'10','liable.1':'还款',"
+                 "'liable.2':'连带责任','max.2':'50000'}");
+    record_on(x->loan, "2025-06-01", "loan.status", "'status':'死亡'");
+    publish_all(x);
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
+    hand_in_application(x);
+    x->today = "2025-06-20";
+    repay_note(x, "2025-06-10", "2000.00", "0.00");
+    compose_motion(x, MOTION_STATEMENT, "{}");
+    assert_says(shown_at(x->text, "papers/1/rows"), "'申请执行的合计','','','','50,000.00元'");
+    assert_says(text_at(x, LETTER), "，在被申请人责任范围以内申请执行50,000.00元，");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        SUED_TEST(a_doubt_hides_only_its_share_of_a_payment_from_the_court),
+        SUED_TEST(a_statement_keeps_to_the_limit_of_its_only_respondent),
         SUED_TEST(a_resumption_needs_property_that_was_found_since),
         SUED_TEST(nothing_is_enforced_while_the_days_to_pay_are_unknown),
         SUED_TEST(enforcement_is_provisional_while_a_correcting_ruling_is_open),

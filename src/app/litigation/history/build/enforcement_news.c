@@ -157,8 +157,9 @@ static void add_known_payments(struct known_until k, const struct case_loan *loa
 {
     const struct suit_in_history *suit = loan->suit != NULL ? loan->suit : news->suit;
     POOL_EACH(m, loan->payments) {
-        const struct dated_sum sum = {days_since_1970_or_zero(m->on), m->amount};
-        if (direct_payments_include(loan->payments, m) && was_recorded(k, m->record, sum.day))
+        const struct dated_sum sum = {days_since_1970_or_zero(m->on),
+                                      direct_payments_share(loan->payments, m)};
+        if (was_recorded(k, m->record, sum.day))
             direct_payments_add_sum(sum, &news->pool, &news->told.payments);
     }
     if (suit->built->places == NULL) return;

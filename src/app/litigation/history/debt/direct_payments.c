@@ -11,20 +11,25 @@ bool direct_payments_is_from_court(const struct received_payment *m)
                                         : strcmp(m->channel, MONEY_FROM_COURT) == 0;
 }
 
-/* Staff are asked about such a booking, and until then it has its own task. */
-static bool may_repeat_transfer(struct received_payment_list list, const struct received_payment *m)
+/* Returns how much of a booking may repeat a transfer. Staff are asked about that, and until then
+ * it has its own task. In a case with several loans it comes first off the share of the loan that
+ * has recorded the booking. */
+static int64_t doubted_share(struct received_payment_list list, const struct received_payment *m)
 {
+    int64_t doubted = m->other_contract == NULL ? 0 : m->amount - m->divided_amount;
     POOL_EACH(transfer, list)
         POOL_EACH(booking, transfer->doubtful_repayments)
-            if (strcmp(booking->record, m->record) == 0) return true;
-    return false;
+            if (strcmp(booking->record, m->record) == 0) doubted += booking->doubted;
+    if (doubted < 0) return 0;
+    return doubted < m->amount ? doubted : m->amount;
 }
 
-bool direct_payments_include(struct received_payment_list list, const struct received_payment *m)
+int64_t direct_payments_share(struct received_payment_list list, const struct received_payment *m)
 {
-    return !direct_payments_is_from_court(m) && !may_repeat_transfer(list, m) &&
-           m->place != PAYMENT_IN_CLAIM && m->place != PAYMENT_IN_PAPER &&
-           m->place != PAYMENT_ASKED;
+    if (direct_payments_is_from_court(m) || m->place == PAYMENT_IN_CLAIM ||
+        m->place == PAYMENT_IN_PAPER || m->place == PAYMENT_ASKED)
+        return 0;
+    return m->amount - doubted_share(list, m);
 }
 
 void direct_payments_add_sum(struct dated_sum sum, struct memory_pool *pool,
@@ -54,8 +59,10 @@ void direct_payments_add(struct received_payment_list list, struct memory_pool *
     POOL_EACH(m, list) {
         const struct dated_sum sum = sum_of_payment(m);
         if (!direct_payments_is_from_court(m)) {
-            direct_payments_add_sum(sum, pool,
-                                    direct_payments_include(list, m) ? &out->direct : &out->other);
+            const int64_t direct = direct_payments_share(list, m);
+            direct_payments_add_sum((struct dated_sum){sum.day, direct}, pool, &out->direct);
+            direct_payments_add_sum((struct dated_sum){sum.day, sum.amount - direct}, pool,
+                                    &out->other);
             continue;
         }
         if (sum.day > out->court_paid_on) out->court_paid_on = sum.day;

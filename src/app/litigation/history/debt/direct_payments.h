@@ -14,15 +14,16 @@ struct direct_payments {
     struct dated_sums other;
     int32_t           court_paid_on; /* the last day on which the court's money arrived, or 0 */
 };
-bool direct_payments_is_from_court(const struct received_payment *m);
-/* Whether the payment, which is one of `list`, is a direct one that reduces the judged debt. */
-bool direct_payments_include(struct received_payment_list list, const struct received_payment *m);
+bool    direct_payments_is_from_court(const struct received_payment *m);
+/* Returns how much of the payment, which is one of `list`, is direct and reduces the judged debt.
+ */
+int64_t direct_payments_share(struct received_payment_list list, const struct received_payment *m);
 /* Adds one loan's payments. */
-void direct_payments_add(struct received_payment_list list, struct memory_pool *pool,
-                         struct direct_payments *out);
+void    direct_payments_add(struct received_payment_list list, struct memory_pool *pool,
+                            struct direct_payments *out);
 /* Adds an amount to the list's sum of that day. */
-void direct_payments_add_sum(struct dated_sum sum, struct memory_pool *pool,
-                             struct dated_sums *list);
+void    direct_payments_add_sum(struct dated_sum sum, struct memory_pool *pool,
+                                struct dated_sums *list);
 /* Returns for each day what was paid beyond `known`. What has been reversed is negative. */
 struct dated_sums direct_payments_beyond(const struct direct_payments *now, struct dated_sums known,
                                          struct memory_pool *pool);

@@ -13,6 +13,7 @@
 #include "app/litigation/history/debt/stopped_debt.h"
 #include "app/litigation/history/debt/whole_payments.h"
 #include "app/litigation/history/state/upgrade_mark.h"
+#include "app/litigation/judged/outstanding_orders.h"
 #include "app/litigation/motion/kinds/enforcement_calculation_sheet.h"
 #include "app/litigation/motion/kinds/routine_balances.h"
 #include "app/litigation/motion/motion_state_transition.h"
@@ -54,6 +55,7 @@ enum gz_err enforcement_statement_find_drafted_loan(const struct motion_suit_con
 struct stated_debt {
     enum gz_err (*add_loan)(struct motion_builder *loan, struct stated_debt *sum);
     int64_t total, overdue, overpaid;
+    int64_t enforceable; /* what is overdue within the respondents' limits */
     bool    is_provisional, is_plan_fulfilled;
     json_t *watched, *sheets, *titles, *reservations; /* owned arrays */
 };
@@ -80,6 +82,7 @@ static enum gz_err add_debt_of_loan(struct motion_builder *loan, struct stated_d
     const struct loan_debt *debt = &loan->debt.calculated;
     sum->total += debt->sums.total;
     sum->overdue += debt->sums.overdue;
+    sum->enforceable += loan->debt.left->overdue;
     sum->overpaid += debt->sums.overpaid;
     sum->is_provisional |= debt->stop != NULL;
     sum->is_plan_fulfilled |= debt->is_plan_fulfilled;
@@ -211,7 +214,7 @@ static enum gz_err add_sheet(struct motion_builder *loan, struct stated_debt *su
     json_t                 *sheet = NULL;
     TRY(add_reservations(loan, sum->reservations));
     if (debt->is_plan_fulfilled || upgrade_mark_is_paid(&loan->debt.suit->upgrade)) return GZ_OK;
-    TRY(enforcement_sheet_make(loan, debt->sums.overdue, &sheet));
+    TRY(enforcement_sheet_make(loan, loan->debt.left->overdue, &sheet));
     TRY(json_append(sum->sheets, sheet));
     return json_append(sum->titles,
                        loan->contract_no == NULL
@@ -229,12 +232,13 @@ static void add_direct_payments(struct received_payment_list shares, struct memo
                                 struct received_payment_list *all)
 {
     POOL_EACH(share, shares) {
-        struct received_payment *same = NULL;
-        if (share->amount == 0 || !direct_payments_include(shares, share)) continue;
+        struct received_payment *same = NULL, direct = *share;
+        direct.amount = direct_payments_share(shares, share);
+        if (direct.amount == 0) continue;
         POOL_EACH(m, *all)
             if (strcmp(m->record, share->record) == 0) same = m;
-        if (same == NULL) POOL_APPEND(pool, *all, share);
-        else same->amount += share->amount;
+        if (same == NULL) POOL_APPEND(pool, *all, &direct);
+        else same->amount += direct.amount;
     }
 }
 
@@ -323,9 +327,11 @@ static enum gz_err add_statement(struct motion_builder *d, const struct enforcem
     DEFER(pool_fini) struct memory_pool pool = {0};
     const struct received_payment_list  payments = list_direct_payments(d, &pool);
     TRY(pool_check_for_failed_allocation(&pool));
-    const struct payment_lines paid = list_unknown(news, payments, 1),
-                               reversed = list_unknown(news, payments, -1);
-    const struct loan_debt    *own = &d->debt.calculated;
+    const struct payment_lines            paid = list_unknown(news, payments, 1),
+                                          reversed = list_unknown(news, payments, -1);
+    const struct loan_debt               *own = &d->debt.calculated;
+    const struct formatted_amount_or_date enforceable =
+        format_yuan_for_display(money_of_fen(sum->enforceable));
     show_sum(d, "未告知的还款", paid.total);
     show_sum(d, "未告知的冲正", reversed.total);
     show_sum(d, "多收", sum->overpaid);
@@ -335,6 +341,7 @@ static enum gz_err add_statement(struct motion_builder *d, const struct enforcem
                        PUT("paid", money_of_fen(paid.total)), PUT("deducted", reversed.lines),
                        PUT("total", money_of_fen(sum->total)),
                        PUT_IF(sum->overdue < sum->total, "amount", money_of_fen(sum->overdue)),
+                       PUT_IF(sum->enforceable < sum->overdue, "awarded", enforceable.text),
                        PUT_IF(sum->is_provisional, "stopped_on", stopped_debt_day(own, d->day)),
                        PUT_IF(sum->is_plan_fulfilled, "words", "是"),
                        PUT_IF(news->told.standing != DEBT_IS_OPEN && news->standing == DEBT_IS_OPEN,
