@@ -5,6 +5,7 @@
 #include "litigation/judged/contract_accounts.h"
 #include "litigation/judged/debt_calculation_steps.h"
 #include "litigation/judged/debt_restart.h"
+#include "litigation/judged/instalment_payments.h"
 #include "litigation/judged/row_accounts.h"
 #include "litigation/statutory_rates.h"
 
@@ -711,7 +712,9 @@ static enum gz_err count_debt_after_payments(const struct judgment_debt_terms *t
     if (t->contract != NULL) TRY(open_contract(&w, paid.n, day));
     w.debt.balances[OWED_LATE_PENALTY] +=
         record_debt_calculation_step(&w, DEBT_STEP_FIXED_LATE_PENALTY, t->late.fixed_amount);
-    set_days_of_instalments(&w, paid);
+    set_days_of_instalments(
+        &w, instalment_payments_list(t, (struct targeted_payments){paid, payments.targets}, &pool));
+    TRY(pool_check_for_failed_allocation(&pool));
     for (size_t i = 0; i < paid.n; i++) {
         restart_until_day(&w, t, paid.all[i].day - 1);
         change_fee_until_day(&w, paid.all[i].day);
@@ -735,12 +738,15 @@ enum gz_err judgment_debt_calculate(const struct judgment_debt_terms *terms,
                                     struct targeted_payments payments, int32_t day,
                                     struct debt_calculation_steps *steps, struct judgment_debt *out)
 {
-    struct judgment_debt_terms t = *terms;
-    struct judgment_debt       on_deadline = {0};
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    struct judgment_debt_terms          t = *terms;
+    struct judgment_debt                on_deadline = {0};
     while (t.restarts.n > 0 && t.restarts.all[t.restarts.n - 1].day > day) t.restarts.n--;
     if (t.pay_by == OWED_NEVER) t.instalments_n = 0;
+    const struct dated_sums paid = instalment_payments_list(&t, payments, &pool);
+    TRY(pool_check_for_failed_allocation(&pool));
     /* A settlement's penalty is owed once a deadline has passed without the amount due. */
-    const int32_t deadline = first_deadline_not_met(&t, payments.sums.all, payments.sums.n);
+    const int32_t deadline = first_deadline_not_met(&t, paid.all, paid.n);
     t.late = (struct late_payment_penalty){0};
     if (has_late_penalty(&terms->late) && deadline < day)
         TRY(count_debt_after_payments(&t, payments, deadline, NULL, &on_deadline));

@@ -3,8 +3,15 @@
 #include "litigation/fen_amounts_and_rates.h"
 
 /* LAW 民法典#560 法释〔2014〕8号#4
- * What is due is paid first, and of that the delay interest last. */
-enum division_round { ROUND_DUE, ROUND_DELAY_INTEREST, ROUND_NOT_DUE, DIVISION_ROUNDS };
+ * What is due is paid first, and of that the delay interest last. The enforcement's outlays get
+ * only what all judged sums leave, as they do within one debt. */
+enum division_round {
+    ROUND_DUE,
+    ROUND_DELAY_INTEREST,
+    ROUND_NOT_DUE,
+    ROUND_OUTLAYS,
+    DIVISION_ROUNDS
+};
 
 struct division_step {
     enum payment_tie    tie;
@@ -24,9 +31,10 @@ bool payment_division_prefers(const struct competing_debt *a, const struct compe
 
 static int64_t open_in_step(const struct competing_debt *d, struct division_step step)
 {
-    int64_t limit = step.round == ROUND_NOT_DUE ? d->total : d->overdue;
+    int64_t limit = step.round >= ROUND_NOT_DUE ? d->total : d->overdue;
     if (step.round == ROUND_DUE && limit > d->total - d->delay_interest)
         limit = d->total - d->delay_interest;
+    if (step.round != ROUND_OUTLAYS) limit -= d->outlays;
     return d->tie == step.tie && limit > d->share ? limit - d->share : 0;
 }
 

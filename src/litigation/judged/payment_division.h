@@ -10,6 +10,7 @@ enum payment_tie { TIE_NAMED, TIE_SAME_DEBTOR, TIE_OTHER_DEBTOR, TIE_NONE };
 struct competing_debt {
     enum payment_tie tie;
     int64_t          total, overdue, delay_interest; /* what the payer owes before the payment */
+    int64_t          outlays;                        /* of the enforcement; both sums have them */
     size_t           securities;                     /* guarantors and items of collateral */
     int64_t          yearly_rate;                    /* of all interest that runs on it */
     int32_t          due_day;

@@ -343,9 +343,32 @@ static void rows_side_by_side_are_a_loan_each(void **)
     }
 }
 
+static void returned_outlays_meet_no_instalment(void **)
+{
+    const struct dated_sum           instalments[] = {{20100, 800000}, {20200, 9200000}};
+    struct dated_sum                 outlay = {20050, 800000}, paid = {20060, 800000};
+    const struct payment_target      for_costs = {.is_for_costs = true};
+    const struct judgment_debt_terms t = {.awarded[OWED_PRINCIPAL] = 10000000,
+                                          .counted_until = 20000,
+                                          .deducted_until = 20000,
+                                          .late.fixed_amount = 50000,
+                                          .day_base = 360,
+                                          .pay_by = 20200,
+                                          .is_accelerated = true,
+                                          .instalments_n = 2,
+                                          .instalments = instalments,
+                                          .outlay_changes = {&outlay, 1}};
+    struct judgment_debt             d;
+    assert_ok(judgment_debt_calculate(&t, (struct targeted_payments){{&paid, 1}, &for_costs}, 20110,
+                                      NULL, &d));
+    assert_int_equal(d.pay_by, 20100);
+    assert_int_equal(d.overdue, 10050000);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(returned_outlays_meet_no_instalment),
         cmocka_unit_test(the_doubled_interest_is_on_principal_and_costs),
         cmocka_unit_test(general_interest_runs_to_the_eve),
         cmocka_unit_test(money_takes_the_doubled_interest_last),

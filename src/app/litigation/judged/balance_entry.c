@@ -3,6 +3,7 @@
 #include "app/litigation/history/acts/staff_judgment_entries.h"
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/course/suit_decision.h"
+#include "app/litigation/history/debt/instalment_recoveries.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/settle/judged_contract.h"
 #include "base/chinese_date.h"
@@ -110,10 +111,12 @@ enum gz_err balance_entry_agree_no_change(struct judgment_entry_request *x)
 /* Returns what a balance of this day can still credit. It replaces another of the same day. */
 static int64_t unmet_instalments(const struct judged_debt_inputs *judged, int32_t day)
 {
-    int64_t left = 0;
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct dated_sums             recoveries = instalment_recoveries_list(judged, &pool);
+    int64_t                             left = 0;
     for (size_t i = 0; i < judged->terms.instalments_n; i++)
         left += judged->terms.instalments[i].amount;
-    POOL_EACH(paid, judged->recoveries)
+    POOL_EACH(paid, recoveries)
         if (paid->day <= day) left -= paid->amount;
     POOL_EACH(r, judged->terms.restarts)
         if (r->day < day) left -= r->credited;

@@ -480,9 +480,56 @@ static void a_kept_plan_clears_no_later_balance(void **state)
     POOL_EACH(e, d.history->events) assert_int_not_equal(e->kind, EVENT_SETTLED);
 }
 
+/* The debtor returns 8,000.00 of outlays, and pays 500.00 more with them. */
+static void repay_outlay(struct judged_desk *d)
+{
+    enter_step(d, "{'event':'fee_paid','on':'2025-06-25','fee_kind':'评估费','sum':'8000.00'}");
+    take_step(d, enter_received_enforcement_money, MONEY("07-03", "8500", COSTS_FROM_PAYER));
+    read_debt(d);
+}
+
+static void returned_outlays_pay_no_instalment_of_an_agreement(void **state)
+{
+    DESK;
+    STEP("measure", "07-01", "执行和解", "");
+    take_step(&d, enter_terms, TERMS(TWO_PARTS, AGREEMENT_ENDS_DEBT));
+    repay_outlay(&d);
+    assert_int_equal(d.history->plan.standing.next_instalment.amount, 3950000);
+}
+
+static void returned_outlays_pay_no_instalment_of_an_offer(void **state)
+{
+    DESK;
+    const struct litigation_context l = litigation_of(&d);
+    store_old_plan(&l, d.sued.suit.matter_id, SETTLEMENT_AGREED, "2025-06-20", "2025-07-21",
+                   9000000);
+    repay_outlay(&d);
+    assert_int_equal(d.history->plan.standing.next_instalment.amount, 8950000);
+}
+
+static void a_balances_base_raises_no_base_of_the_paper(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-11", DOCKET(IN_FORCE));
+    take_step(&d, enter_judgment,
+              "{'runs':'按另定的年利率','periods':'本金 合同 30000 18%\\n本金 合同 20000 3.6%'}");
+    take_step(&d, enter_balance,
+              "{'on':'2025-07-01','principal':'100000','base':'80000','runs':'按判项',"
+              "'delay':'不计','delay_interest':'0','reason':'对账'}");
+    d.officer = (struct account){.name = "feng", .branch = "一支行", .role = ROLE_REVIEWER};
+    take_step(&d, balance_entry_approve, "{'record':true}");
+    read_debt(&d);
+    assert_int_equal(d.debt.owed.daily_increase, 1700);
+    assert_non_null(strstr(json_string_value(json_array_get(d.debt.orders, 1)),
+                           "以未还本金中的30,000.00元为基数，按年利率18%，"
+                           "并以未还本金中的20,000.00元为基数，按年利率3.6%计算"));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(returned_outlays_pay_no_instalment_of_an_agreement),
+        INSTALLED_TEST(returned_outlays_pay_no_instalment_of_an_offer),
+        INSTALLED_TEST(a_balances_base_raises_no_base_of_the_paper),
         INSTALLED_TEST(a_repayment_after_the_upgrade_is_not_matched_by_date),
         INSTALLED_TEST(money_after_the_upgrade_answers_no_old_question),
         INSTALLED_TEST(the_end_of_a_stay_may_be_entered_late),

@@ -1,6 +1,7 @@
 #include "app/litigation/history/build/shared_case_money.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "app/litigation/history/course/case_members.h"
 #include "app/litigation/history/course/confirmed_balance.h"
@@ -247,6 +248,10 @@ static enum gz_err measure_debt(struct loan_in_division *one, const struct recei
     out->total = debt.sums.total;
     out->overdue = debt.sums.overdue;
     out->delay_interest = debt.sums.balances[OWED_DELAY_INTEREST];
+    out->outlays = debt.sums.balances[OWED_OUTLAYS];
+    /* Whoever pays expressly for costs has named the loan whose outlays are open. */
+    if (out->outlays > 0 && out->tie != TIE_NONE && strcmp(m->channel, COSTS_FROM_PAYER) == 0)
+        out->tie = TIE_NAMED;
     out->due_day = debt.sums.pay_by;
     out->securities = one->loan->securities;
     return GZ_OK;

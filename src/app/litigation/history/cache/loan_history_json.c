@@ -4,6 +4,7 @@
 
 #include "app/litigation/history/acts/manual_entries.h"
 #include "app/litigation/history/debt/filed_claim.h"
+#include "app/litigation/history/debt/instalment_recoveries.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/settle/judgments.h"
 #include "app/litigation/history/state/case_property.h"
@@ -614,7 +615,8 @@ static void copy_instalments(const struct suit_in_history *from, struct memory_p
         if (r->credited != 0)
             POOL_APPEND(pool, to->judged.terms.restarts,
                         (&(struct debt_restart){r->day, .credited = r->credited}));
-    COPY_LIST(from, to, judged.recoveries, payment_members, pool);
+    const struct dated_sums paid = instalment_recoveries_list(&from->judged, pool);
+    POOL_EACH(one, paid) POOL_APPEND(pool, to->judged.recoveries, one);
 }
 
 static void copy_outline_of_suit(const struct suit_in_history *from, struct memory_pool *pool,

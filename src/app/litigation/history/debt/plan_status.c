@@ -2,14 +2,26 @@
 
 #include "app/litigation/history/course/enforcement_measure.h"
 #include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/instalment_recoveries.h"
+#include "litigation/judged/debt_restart.h"
 
 /* A plan that is signed at court may have been agreed so many days earlier. */
 enum { SIGNING_DAYS = 30 };
 
+/* The suit's balances say which outlays are open. What one credits to the decision's instalments
+ * pays none of an agreement, so the list ends before such a balance. */
+static struct debt_restarts restarts_without_credit(struct debt_restarts restarts)
+{
+    size_t n = 0;
+    while (n < restarts.n && restarts.all[n].credited == 0) n++;
+    return (struct debt_restarts){restarts.all, n};
+}
+
 struct enforcement_agreement enforcement_agreement_of(const struct loan_history    *h,
                                                       const struct suit_in_history *suit)
 {
-    struct enforcement_agreement a = {.schedule.recoveries = suit->judged.recoveries};
+    struct enforcement_agreement a = {
+        .schedule = {.recoveries = suit->judged.recoveries, .targets = suit->judged.targets}};
     POOL_EACH(e, h->enforcement_steps)
         if (e->kind == EVENT_MEASURE && e->choice == MEASURE_AGREEMENT && suit->part != NULL &&
             enforcement_measure_concerns_borrower(h, e) &&
@@ -22,9 +34,12 @@ struct enforcement_agreement enforcement_agreement_of(const struct loan_history 
         if (judgment_entry_is_in_force(e, ENTRY_IS_AGREEMENT) && date_to_days(e->on) == day)
             a.entry = e;
     if (a.entry != NULL)
-        a.schedule.terms = (struct judgment_debt_terms){.deducted_until = day - 1,
-                                                        .instalments = a.entry->instalments.all,
-                                                        .instalments_n = a.entry->instalments.n};
+        a.schedule.terms = (struct judgment_debt_terms){
+            .deducted_until = day - 1,
+            .instalments = a.entry->instalments.all,
+            .instalments_n = a.entry->instalments.n,
+            .restarts = restarts_without_credit(suit->judged.terms.restarts),
+            .outlay_changes = suit->judged.terms.outlay_changes};
     struct dated_sums *paid = &a.schedule.recoveries;
     while (paid->n > 0 && paid->all[paid->n - 1].day > date_to_days(h->day)) paid->n--;
     a.standing = judgment_instalment_status(h, &a.schedule, NULL);
@@ -78,8 +93,10 @@ struct instalment_plan_status judgment_instalment_status(const struct loan_histo
                                                          const struct judged_debt_inputs *judged,
                                                          struct instalment_status *per_instalment)
 {
-    return instalment_plan_status_on_day(&judged->terms, judged->recoveries.all,
-                                         judged->recoveries.n, h->open_day, per_instalment);
+    DEFER(pool_fini) struct memory_pool pool = {0};
+    const struct dated_sums             paid = instalment_recoveries_list(judged, &pool);
+    return instalment_plan_status_on_day(&judged->terms, paid.all, paid.n, h->open_day,
+                                         per_instalment);
 }
 
 /* Returns the day, counted from 1970, on which the next unpaid instalment that is not yet overdue

@@ -3,6 +3,7 @@
 #include "app/litigation/history/course/confirmed_balance.h"
 #include "app/litigation/history/course/suit_decision.h"
 #include "app/litigation/history/course/suit_progress.h"
+#include "app/litigation/history/debt/instalment_recoveries.h"
 #include "app/litigation/history/debt/loan_debt.h"
 #include "app/litigation/history/debt/money_received_for_suit.h"
 #include "app/litigation/history/debt/plan_status.h"
@@ -78,6 +79,21 @@ static struct dated_sums collect_plan_payments(const struct loan_under_repayment
     while (paid.n > 0 && paid.all[paid.n - 1].day > days_since_1970_or_zero(x->history->day))
         paid.n--;
     return paid;
+}
+
+/* Takes off each day's sum what has returned the enforcement's outlays. */
+static void leave_out_returned_outlays(const struct loan_under_repayment_plan *x, int32_t after,
+                                       struct dated_sums paid)
+{
+    POOL_EACH(suit, x->history->suits) {
+        const struct dated_sums left = instalment_recoveries_list(&suit->judged, x->pool);
+        for (size_t i = 0; i < left.n; i++) {
+            const int64_t returned = suit->judged.recoveries.all[i].amount - left.all[i].amount;
+            POOL_EACH(one, paid)
+                if (one->day > after && one->day == left.all[i].day)
+                    one->amount -= returned < one->amount ? returned : one->amount;
+        }
+    }
 }
 
 static int64_t sum_paid_through_day(struct dated_sums payments, int32_t day)
@@ -232,6 +248,8 @@ static void evaluate_repayment_plan(const struct loan_facts *f, const struct loa
     if (early > 0) add_to_daily_sums(&paid, (struct dated_sum){made_on, early}, x.pool);
     POOL_EACH(one, all)
         if (one->day > made_on) POOL_APPEND(x.pool, paid, one);
+    /* The offer's own total of earlier payments includes such money. */
+    leave_out_returned_outlays(&x, made_on, paid);
     const int64_t cash = sum_paid_through_day(paid, OWED_NEVER);
     const int32_t paid_off_on = is_debt_paid_off ? day_plan_notes_were_settled(h) : 0;
     if (paid_off_on != 0)
