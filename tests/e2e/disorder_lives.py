@@ -373,6 +373,7 @@ class Life(SuedLoan):
     is_at_court = True  # its suit is on the courts' platform
     unreported_principal = 0  # repaid according to a ledger, and so not under the suit
     cash_before_import = 0  # which the case page shows, but no report counts for the suit
+    cash_in_doubt = 0  # which may have been reported twice, and so counts once
     is_on_books = False  # its claim starts from a balance, whose interest is rounded already
     rules = (*range(1, 12), 14)  # those that its account can check
     matures_on = MATURITY
@@ -588,7 +589,7 @@ class Life(SuedLoan):
     @property
     def cash(self):
         transferred = self.judged_debt(ENFORCED) if self.news("transfer") else 0
-        return transferred + sum(fen for _, fen in self.payments)
+        return transferred + sum(fen for _, fen in self.payments) - self.cash_in_doubt
 
     @property
     def state(self):

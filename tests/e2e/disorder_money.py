@@ -86,6 +86,11 @@ class EnforcedLife(Life):
             paid = [(booked_on, booked - fen), (min(day, booked_on), fen)]
         return sorted(paid)
 
+    @property
+    def cash_in_doubt(self):
+        is_open = self.news("pay_at_counter") and self.news("transfer_part") and not self.answer
+        return min(map(self.fen, ("pay_at_counter", "transfer_part"))) if is_open else 0
+
     def judged_debt(self, day):
         if self.news("confirm_balance"):
             return self.fen("confirm_balance")

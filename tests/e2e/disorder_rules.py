@@ -300,7 +300,7 @@ def payment_costs_nothing(life, facts):
     for page, fen in (facts.debts | facts.provisional).items() if day == life.today else ():
         if fen > before.debts.get(page, fen):
             yield page, "a payment has raised the debt", yuan(fen), yuan(before.debts[page])
-    if before.months - facts.months:
+    if (before.months - facts.months).total() > life.cash_in_doubt:
         yield "report", "a payment has lowered a month's cash", facts.months, before.months
 
 
