@@ -6,7 +6,7 @@ from support.bank.staff_forms import progress_entry
 from support.evidence_client import Api
 from support.loans.scripted_loan import ScriptedLoan
 from support.suits import motions
-from support.suits.lived_suit import accelerate
+from support.suits.lived_suit import accelerate, court_code
 from support.suits.operative_forms import OfficerForm
 from support.suits.settlements import pdf_text
 from support.waiting import until
@@ -45,7 +45,8 @@ class Case:
         life.reviewer.ask(f"suits/{self.suit}/review",
                           {"act": "approve", "version": 1, "confirm": True})
         self.enter("filed", filed)
-        self.enter("accepted", filed, case_no=f"（{filed.year}）鲁9902民初{self.suit[-3:]}号")
+        court = court_code(self.ask(f"suits/{self.suit}")["suit"]["court"])
+        self.enter("accepted", filed, case_no=f"（{filed.year}）{court}民初{self.suit[-3:]}号")
 
     def enter(self, event, on, **more):
         values = {"event": event, "on": str(on), "suit": self.suit, "reason": "法院告知", **more}

@@ -34,6 +34,11 @@ class InstalmentLoan(ScriptedLoan):
             datetime.combine(day, time(9)), fen)
 
 
+def court_code(name):
+    return next(one["code"] for one in json.loads(POLICY.read_text())["courts"]
+                if one["name"] == name)
+
+
 def accelerate(loan, day):
     notify(loan.rng, loan.loan, loan.diary, loan.note_number, loan.note,
            datetime.combine(day, time(9)), ACCELERATION)
@@ -52,8 +57,7 @@ class Life:
         self.go_to(today)
         self.officer, self.reviewer = (StaffClient(self.world.port, self.world.bank, role, role)
                                        for role in ("officer", "reviewer"))
-        court = next(one["code"] for one in json.loads(POLICY.read_text())["courts"]
-                     if one["name"] == COURTS[loan.loan.sub_branch])
+        court = court_code(COURTS[loan.loan.sub_branch])
         self.clerk = CourtStaffClient(port, platform, "clerk", "clerk", court)
         self.judge = CourtStaffClient(port, platform, "judge", "judge", court, person=JUDGE)
         self.phone = DefendantPhone(SimpleNamespace(config=self.world.bank), self.world.port,

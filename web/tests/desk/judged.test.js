@@ -296,8 +296,10 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   await receive({ 到账日: day(0), 金额: owed.total })
   await stage('当前欠款').getByText('已清偿').waitFor()
   await head().getByText('已结清').waitFor()
-  await until(async () => (await duties()).length === 0, 'the end of all duties')
-  await hasNextStep(loan.reference, undefined)
+  // The 30,000.00 that were not the court's money are news to the court.
+  await duty('tell_court')
+  await until(async () => (await duties()).length === 1, 'the end of all other duties')
+  await hasNextStep(loan.reference, '告知执行法院')
   await checkPage(yu, 'judged-paid')
   await listedAs('paid')
   assert.ok(await isUnderTab('已结束'))
