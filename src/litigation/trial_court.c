@@ -93,7 +93,7 @@ static void copy_court_of_paper(struct bytes text, char out[COURT_LINE_SIZE])
 enum gz_err trial_court_add_doubt(struct trial_court own, struct bytes text,
                                   const struct case_number *number, struct buf *doubts)
 {
-    char named[COURT_LINE_SIZE];
+    char named[COURT_LINE_SIZE] = "";
     if (number->type != CASE_TYPE_TRIAL) return GZ_OK;
     copy_court_of_paper(text, named);
     if (trial_court_names_differ(named, own.name))

@@ -67,7 +67,8 @@ static void lower_dearest_first(struct row_accounts set, int64_t amount, int32_t
 /* Takes the next rows that run side by side off the front of *rest. */
 static struct row_accounts take_set(struct row_accounts *rest)
 {
-    const struct row_accounts set = row_accounts_of_day(*rest, rest->all->stage->from);
+    const struct row_accounts set = {rest->all,
+                                     row_accounts_of_day(*rest, rest->all->stage->from).n};
     *rest = (struct row_accounts){rest->all + set.n, rest->n - set.n};
     return set;
 }

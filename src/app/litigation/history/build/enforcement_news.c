@@ -134,7 +134,8 @@ static struct known_until find_known_until(const struct enforcement_news_sources
 {
     const int64_t drafted_ms = news->told.drafted_ms;
     if (drafted_ms != 0)
-        return (struct known_until){s->facts, date_to_days(day_of_ms(drafted_ms)), drafted_ms};
+        return (struct known_until){s->facts, days_since_1970_or_zero(day_of_ms(drafted_ms)),
+                                    drafted_ms};
     const struct operative_part *part = news->suit->part;
     const char                  *suit = news->suit->reference;
     const struct loan_event *applied = suit_last_event_of_kinds(s->history, suit, ON(ENFORCEMENT));
@@ -144,7 +145,8 @@ static struct known_until find_known_until(const struct enforcement_news_sources
     if (suit_reference_is_imported(suit)) {
         if (part != NULL && part->is_stand_in && part->deducted_until > k.day)
             k.day = part->deducted_until;
-        if (k.day == 0 && entry != NULL) k.day = date_to_days(day_of_ms(entry->received_ms));
+        if (k.day == 0 && entry != NULL)
+            k.day = days_since_1970_or_zero(day_of_ms(entry->received_ms));
         return k;
     }
     k.ms =

@@ -417,20 +417,21 @@ static struct continued_claim *decode_claim(const json_t *cached, struct memory_
 static struct received_payment decode_payment(const json_t *row, struct memory_pool *pool)
 {
     const json_t *t = json_object_get(row, "target"), *booked = json_object_get(row, "booked");
-    struct received_payment m = {json_member_date(row, "on"),
-                                 money_fen(json_member_money(row, "amount")),
-                                 .transaction_no = "",
-                                 .is_staff_entered_transfer = booked != NULL,
-                                 .has_scan = json_object_get(row, "scan") != NULL,
-                                 .seized_on = json_member_date(row, "seized_on"),
-                                 .booked_on = json_member_date(row, "booked_on"),
-                                 .principal = money_fen(json_member_money(row, "principal")),
-                                 .place = (enum payment_place)json_member_int(row, "place"),
-                                 .target = {NULL, json_integer_value(json_array_get(t, 1)),
-                                            json_integer_value(json_array_get(t, 2)),
-                                            json_integer_value(json_array_get(t, 3)),
-                                            json_integer_value(json_array_get(t, 4)),
-                                            json_is_true(json_array_get(t, 5))}};
+    struct received_payment m = {
+        json_member_date(row, "on"),
+        money_fen(json_member_money(row, "amount")),
+        .transaction_no = "",
+        .is_staff_entered_transfer = booked != NULL,
+        .has_scan = json_object_get(row, "scan") != NULL,
+        .seized_on = json_member_date(row, "seized_on"),
+        .booked_on = json_member_date(row, "booked_on"),
+        .principal = money_fen(json_member_money(row, "principal")),
+        .place = (enum payment_place)json_member_int(row, "place"),
+        .target = {NULL, json_integer_value(json_array_get(t, 1)),
+                   json_integer_value(json_array_get(t, 2)),
+                   json_integer_value(json_array_get(t, 3)),
+                   json_integer_value(json_array_get(t, 4)),
+                   .is_outside_limit = json_is_true(json_array_get(t, 5))}};
     const struct {
         const char *key, **text;
     } texts[] = {{"way", &m.channel},

@@ -379,13 +379,14 @@ static int64_t doubted_on_this_loan(const struct suit_payments_with_breakdowns *
 static void count_doubtful_money_once(struct recovered_payments_builder *x, size_t suit_index,
                                       const struct received_payment *transfer)
 {
-    struct payment_breakdown held = {0};
+    const struct suit_recovered_payments own = x->history->suits.all[suit_index].receipts;
+    struct payment_breakdown             held = {0};
     POOL_EACH(part, transfer->doubtful_repayments) {
         int64_t doubted = doubted_on_this_loan(&x->suits[suit_index], part);
         POOL_EACH(suit, x->history->suits) hold_back(suit->receipts, part->record, &doubted, &held);
         hold_back(x->history->unsued_receipts, part->record, &doubted, &held);
     }
-    POOL_EACH(r, x->history->suits.all[suit_index].receipts) {
+    POOL_EACH(r, own) {
         if (strcmp(r->record, transfer->record) != 0) continue;
         const int64_t paid = payment_breakdown_total(held);
         int64_t       freed = take_fen(&r->parts.excess, paid);
