@@ -157,8 +157,8 @@ def check_suit_on_paper(office):
     route = f"suits/{office.references[3]}/days"
     suit = "另一件"
     for event, ago in ("filed", 70), ("accepted", 64), ("fee_paid", 62), ("withdrawn", 50):
-        entry = progress_entry({"event": event, "on": day(-ago), "suit": suit,
-                                "court": "示范县人民法院"})
+        court = {"court": "示范县人民法院"} if event == "filed" else {}
+        entry = progress_entry({"event": event, "on": day(-ago), "suit": suit, **court})
         suit = office.officer.ask(route, entry, "proof/1")["suit"]
     [refund] = office.sheet(refunds=1)["refunds"]
     check("its refund is overdue", refund["is_late"] and refund["cause"] == "withdrawal", refund)
