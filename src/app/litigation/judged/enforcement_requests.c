@@ -367,7 +367,7 @@ static bool repeats_verdicts(const struct judgment_debt_summary *d, struct bytes
     return false;
 }
 
-static bool contains(struct bytes text, const char *words)
+static bool text_has_words(struct bytes text, const char *words)
 {
     return memmem(text.p, text.n, words, strlen(words)) != NULL;
 }
@@ -378,11 +378,11 @@ static bool concerns_only_spent_securities(const struct judgment_debt_summary *d
                                            struct bytes                        sentence)
 {
     size_t named_n = 0, named_left_n = 0, left_n = 0;
-    if (!contains(sentence, "优先受偿")) return false;
+    if (!text_has_words(sentence, "优先受偿")) return false;
     POOL_EACH(s, d->left->securities) {
         if (s->item == 0) continue;
-        named_n += contains(sentence, s->name);
-        named_left_n += contains(sentence, s->name) && outstanding_security_is_left(s);
+        named_n += text_has_words(sentence, s->name);
+        named_left_n += text_has_words(sentence, s->name) && outstanding_security_is_left(s);
         left_n += outstanding_security_is_left(s);
     }
     if (named_n > 0) return named_left_n == 0;
@@ -447,10 +447,10 @@ static enum gz_err append_fate_of_named_items(const struct judgment_debt_summary
 {
     const size_t words_n = out->n;
     bool         names_any = false;
-    POOL_EACH(s, d->left->securities) names_any |= contains(buf_bytes(out), s->name);
+    POOL_EACH(s, d->left->securities) names_any |= text_has_words(buf_bytes(out), s->name);
     POOL_EACH(s, d->left->securities) {
         if (s->item == 0 || s->standing == SECURITY_STANDS ||
-            (names_any && !contains(bytes_slice(buf_bytes(out), 0, words_n), s->name)))
+            (names_any && !text_has_words(bytes_slice(buf_bytes(out), 0, words_n), s->name)))
             continue;
         if (!outstanding_security_is_left(s))
             TRY(buf_add_all(out, "；", s->name, "不在本项请求之内"));
