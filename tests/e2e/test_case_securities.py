@@ -100,6 +100,14 @@ def check_sheet(bank):
     return suit
 
 
+def check_maximum_mortgage(bank):
+    [suit] = bank.import_cases(case(41, DUE, 抵押物=FLAT, 抵押人=OWNER, 抵质押最高债权额="54321"))
+    [key] = [key for label, key in questions(bank, suit).items() if FLAT in label]
+    text = application(bank, suit, **{key: "支持"})
+    check("a mortgagor answers within his maximum, also without 判项",
+          "最高额54,321.00元" in text, text)
+
+
 def conflicts(item):
     return [one["after"] for one in item["changes"] if one.get("conflict")]
 
@@ -316,7 +324,7 @@ def main():
         for part in (check_sheet, check_later_owners, check_words_for_owners, check_words_in_loans,
                      check_named_priorities, check_page, check_unclear_role, check_settlement,
                      check_damages_among_costs, check_shared_case, check_search,
-                     check_corrected_borrower, check_stored_cases):
+                     check_corrected_borrower, check_maximum_mortgage, check_stored_cases):
             part(bank)
     check.finish()
 

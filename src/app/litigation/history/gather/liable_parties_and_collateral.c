@@ -6,6 +6,7 @@
 #include "host/json_type_conversions.h"
 #include "litigation/lenient_text_compare.h"
 #include "litigation/namesake_party_labels.h"
+#include "litigation/security_wording.h"
 
 struct party_and_collateral_collector {
     const struct loan_facts       *facts;
@@ -147,6 +148,22 @@ static struct date find_consent_to_extension(const struct loan_facts  *f,
     return (struct date){0};
 }
 
+/* Returns the sum of the maximums of an owner's securities, or 0 if one of them has none.
+ * LAW 担保解释#15 */
+static int64_t sum_maximums_of_owner(const struct loan_obligations *o, const struct loan_person *p)
+{
+    int64_t sum = 0;
+    POOL_EACH(s, o->securities) {
+        if (s->state == SECURITY_MISTAKEN ||
+            !security_wording_has_owner(bytes_str(s->owners), bytes_str(p->name)))
+            continue;
+        const int64_t max = money_fen(json_member_money(s->details, "max"));
+        if (max == 0) return 0;
+        sum += max;
+    }
+    return sum;
+}
+
 static void add_person_as_party(const struct party_and_collateral_collector *x,
                                 const struct loan_person                    *p)
 {
@@ -159,6 +176,7 @@ static void add_person_as_party(const struct party_and_collateral_collector *x,
         party.mode = promise->guarantee.mode;
         party.max_guarantee_fen = promise->guarantee.max_fen;
     }
+    if (party.is_owner) party.max_guarantee_fen = sum_maximums_of_owner(x->obligations, p);
     POOL_APPEND(&x->history->pool, x->history->parties, &party);
 }
 
